@@ -16,12 +16,12 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 class CheckpointClock implements SmartLifecycle {
 
-    private static final Duration BEFORE_LOOKING = Duration.ofMinutes(10);
     private static final Duration AT_THE_END = Duration.ofSeconds(15);
 
     private final Checkpoints checkpoints;
     private final TrailVerifier verifier;
     private final RecordCheck records;
+    private final WholeLooks looks;
     private final Trail trail;
     private final TransactionTemplate transaction;
     private final ApplicationEventPublisher events;
@@ -32,6 +32,7 @@ class CheckpointClock implements SmartLifecycle {
             Checkpoints checkpoints,
             TrailVerifier verifier,
             RecordCheck records,
+            WholeLooks looks,
             Trail trail,
             TransactionTemplate transaction,
             ApplicationEventPublisher events) {
@@ -39,6 +40,7 @@ class CheckpointClock implements SmartLifecycle {
         this.checkpoints = checkpoints;
         this.verifier = verifier;
         this.records = records;
+        this.looks = looks;
         this.trail = trail;
         this.transaction = transaction;
     }
@@ -63,8 +65,8 @@ class CheckpointClock implements SmartLifecycle {
     @EventListener
     void ready(ApplicationReadyEvent event) {
         work.begin(Duration.ZERO, this::next);
-        work.begin(BEFORE_LOOKING, verifier::verifyAll);
-        work.begin(BEFORE_LOOKING, records::compare);
+        work.begin(looks.first(0), verifier::verifyAll);
+        work.begin(looks.first(0), records::compare);
     }
 
     private void next() {

@@ -2,6 +2,7 @@ package org.hito.audit.record;
 
 import jakarta.annotation.PreDestroy;
 import java.time.Duration;
+import org.hito.audit.WholeLooks;
 import org.hito.platform.RegularWork;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
@@ -11,20 +12,21 @@ import org.springframework.stereotype.Component;
 @Component
 class EarlierDays {
 
-    private static final Duration BEFORE_LOOKING = Duration.ofMinutes(15);
     private static final Duration IN_AN_HOUR = Duration.ofMinutes(1);
 
     private final EarlierRecords records;
+    private final WholeLooks looks;
     private final RegularWork work =
             new RegularWork("earlier-records", "Records of earlier days could not be compared");
 
-    EarlierDays(EarlierRecords records) {
+    EarlierDays(EarlierRecords records, WholeLooks looks) {
+        this.looks = looks;
         this.records = records;
     }
 
     @EventListener
     void start(ApplicationReadyEvent event) {
-        work.begin(BEFORE_LOOKING, () -> records.look(IN_AN_HOUR));
+        work.begin(looks.first(1), () -> records.look(IN_AN_HOUR));
     }
 
     @PreDestroy

@@ -1,7 +1,6 @@
 package org.hito.audit.record;
 
 import jakarta.annotation.PreDestroy;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +18,7 @@ import org.hito.audit.TrailAlarm;
 import org.hito.audit.TrailEntry;
 import org.hito.audit.TrailVerifier.Flaw;
 import org.hito.audit.TrailedRecords;
+import org.hito.audit.WholeLooks;
 import org.hito.platform.RegularWork;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -39,7 +39,6 @@ public class SearchCheck implements TrailedRecords {
     private static final String MENDED = "audit.search-mended";
     private static final String ENTRIES = "entries";
 
-    private static final Duration AFTER_COMPARING = Duration.ofMinutes(20);
     private static final int AT_A_TIME = 1_000;
     private static final int NAMED = 20;
 
@@ -66,6 +65,7 @@ public class SearchCheck implements TrailedRecords {
     private final JdbcClient jdbc;
     private final EntryCheck entries;
     private final RecordCheck records;
+    private final WholeLooks looks;
     private final Trail trail;
     private final TransactionTemplate transaction;
     private final JsonMapper json;
@@ -76,12 +76,14 @@ public class SearchCheck implements TrailedRecords {
             JdbcClient jdbc,
             EntryCheck entries,
             RecordCheck records,
+            WholeLooks looks,
             Trail trail,
             TransactionTemplate transaction,
             JsonMapper json) {
         this.jdbc = jdbc;
         this.entries = entries;
         this.records = records;
+        this.looks = looks;
         this.trail = trail;
         this.transaction = transaction;
         this.json = json;
@@ -225,7 +227,7 @@ public class SearchCheck implements TrailedRecords {
 
     @EventListener
     void start(ApplicationReadyEvent event) {
-        work.begin(AFTER_COMPARING, this::putRight);
+        work.begin(looks.first(2), this::putRight);
     }
 
     @PreDestroy

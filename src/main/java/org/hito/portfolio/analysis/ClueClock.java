@@ -3,6 +3,7 @@ package org.hito.portfolio.analysis;
 import jakarta.annotation.PreDestroy;
 import java.time.Duration;
 import java.time.LocalDate;
+import org.hito.audit.WholeLooks;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.RegularWork;
 import org.jspecify.annotations.Nullable;
@@ -21,24 +22,25 @@ class ClueClock {
 
     private final LookForClues look;
     private final CommunityCalendar calendar;
+    private final WholeLooks looks;
     private final RegularWork work = new RegularWork("clues", "Histories could not be looked through for clues");
     private @Nullable LocalDate all;
 
-    ClueClock(LookForClues look, CommunityCalendar calendar) {
+    ClueClock(LookForClues look, CommunityCalendar calendar, WholeLooks looks) {
+        this.looks = looks;
         this.look = look;
         this.calendar = calendar;
     }
 
     @EventListener
     void start(ApplicationReadyEvent event) {
-        work.begin(FIRST, this::next);
+        work.begin(FIRST, () -> look.throughNew(HOUR));
+        work.begin(looks.first(0), this::onceADay);
     }
 
-    private void next() {
+    private void onceADay() {
         LocalDate today = calendar.today();
-        if (today.equals(all)) {
-            look.throughNew(HOUR);
-        } else {
+        if (!today.equals(all)) {
             look.throughAll();
             all = today;
         }

@@ -1,0 +1,28 @@
+package org.hito.audit;
+
+import java.time.Duration;
+import org.hito.platform.startup.StartupRefused;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.stereotype.Component;
+
+/** When the hourly looks through all histories begin: with a million entries they take a core for minutes, which a start needs itself. */
+@Component
+public class WholeLooks {
+
+    private static final Duration LATEST = Duration.ofHours(12);
+    private static final Duration APART = Duration.ofMinutes(5);
+
+    private final Duration after;
+
+    WholeLooks(@Value("${hito.checks.after:10m}") Duration after) {
+        if (after.isNegative() || after.compareTo(LATEST) > 0) {
+            throw new StartupRefused("hito.checks.after is a time from 0m to 12h, such as 10m.");
+        }
+        this.after = after;
+    }
+
+    /** @param turn from 0 on, so that they do not all come at once */
+    public Duration first(int turn) {
+        return after.plus(APART.multipliedBy(turn));
+    }
+}
