@@ -17,6 +17,8 @@ import org.camunda.bpm.dmn.engine.DmnEngine;
 import org.camunda.bpm.dmn.engine.delegate.DmnDecisionTableEvaluationEvent;
 import org.camunda.bpm.dmn.engine.delegate.DmnEvaluatedDecisionRule;
 import org.camunda.bpm.dmn.engine.impl.DefaultDmnEngineConfiguration;
+import org.camunda.bpm.dmn.engine.impl.DmnDecisionTableImpl;
+import org.camunda.bpm.dmn.engine.impl.DmnDecisionTableRuleImpl;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.DecisionDefinition;
 import org.jspecify.annotations.Nullable;
@@ -75,8 +77,24 @@ class CamundaDecisions implements Decisions {
         return inputs -> evaluate(definition, inputs);
     }
 
+    @Override
+    public List<String> rows(String decision, int version) {
+        DecisionDefinition definition = repository
+                .createDecisionDefinitionQuery()
+                .decisionDefinitionKey(decision)
+                .decisionDefinitionVersion(version)
+                .singleResult();
+        return definition != null && known(definition).table.getDecisionLogic() instanceof DmnDecisionTableImpl table
+                ? table.getRules().stream().map(DmnDecisionTableRuleImpl::getId).toList()
+                : List.of();
+    }
+
+    private Known known(DecisionDefinition definition) {
+        return parsed.computeIfAbsent(definition.getId(), id -> parse(id, definition.getKey()));
+    }
+
     private Evaluation evaluate(DecisionDefinition definition, Map<String, Object> inputs) {
-        Known known = parsed.computeIfAbsent(definition.getId(), id -> parse(id, definition.getKey()));
+        Known known = known(definition);
         Asked asked = new Asked(known, Collections.unmodifiableMap(new LinkedHashMap<>(inputs)));
         return new Evaluation(
                 definition.getKey(),

@@ -91,6 +91,7 @@ public class EntryReading {
     private final TrailNames names;
     private final EntryLabels labels;
     private final ValueWords values;
+    private final ModelWords parts;
     private final CorrectionReading corrections;
     private final MessageSource messages;
 
@@ -103,6 +104,7 @@ public class EntryReading {
             TrailNames names,
             EntryLabels labels,
             ValueWords values,
+            ModelWords parts,
             CorrectionReading corrections,
             MessageSource messages) {
         this.history = history;
@@ -113,6 +115,7 @@ public class EntryReading {
         this.names = names;
         this.labels = labels;
         this.values = values;
+        this.parts = parts;
         this.corrections = corrections;
         this.messages = messages;
     }
@@ -196,7 +199,7 @@ public class EntryReading {
         data.putAll(
                 entry.event().equals(ValueWords.REFUSED)
                         ? values.ofRefusal(entered)
-                        : TwoSides.joined(entry.event(), entered));
+                        : TwoSides.joined(entry.event(), parts.in(entered, entry.reference())));
         boolean form = entry.event().equals(SUBMITTED) || !corrected.isEmpty();
         data.forEach((key, value) -> {
             if (!(form && key.equals("data")) && !key.equals(MODELS)) {

@@ -69,6 +69,10 @@ class ToldDemonstrationTest {
 
     private static final Pattern KIND_OF_REFUSAL = Pattern.compile("[a-z]+(-[a-z]+)+");
 
+    /** How programs call a step, an event, a form or a field. */
+    private static final Pattern OF_PROGRAMS =
+            Pattern.compile("\\b[A-Z][a-z]\\w*_\\w+|^[a-z]+([.-][a-z]+)+(:\\d+)?$|^[a-z]+([A-Z][a-z]+)+$");
+
     private static final Pattern LONG_NUMBER = Pattern.compile("\\d{5,}|\\d+\\.\\d{1,2}");
 
     /** What is left where a name is missing. */
@@ -188,7 +192,7 @@ class ToldDemonstrationTest {
                 "");
     }
 
-    /** Whatever the product has words for is said in them; only who looks into the record reads what programs call an event. */
+    /** Whatever the product has words for is said in them, in technical data too. */
     @ParameterizedTest
     @ValueSource(strings = {"es", "en"})
     void noPageOfAnEntryShowsARawKey(String language) throws Exception {
@@ -200,6 +204,8 @@ class ToldDemonstrationTest {
                 .peek(it -> seen.add(it.event()))
                 .forEach(entry -> reading.lines(entry).stream()
                         .filter(it -> isRaw(it.after(), constants)
+                                || OF_PROGRAMS.matcher(it.after()).find()
+                                        && !it.after().matches(".*\\.(pdf|csv)")
                                 || LONG_NUMBER.matcher(it.after()).matches()
                                         && !it.key().endsWith("taxId"))
                         .forEach(it -> raw.add(entry.event() + ": " + it.key() + " = " + it.after()))));

@@ -2,12 +2,9 @@ package org.hito.portfolio.web;
 
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
-import org.hito.portfolio.EntryLabels;
 import org.hito.portfolio.EntryReading;
-import org.hito.portfolio.EntryReading.Line;
 import org.hito.portfolio.InitiativeHistory.Told;
 import org.hito.portfolio.ModelInForce;
 import org.hito.portfolio.ValueWords;
@@ -22,14 +19,12 @@ class EntryPages {
     private final EntryReading reading;
     private final ModelInForce inForce;
     private final ValueWords words;
-    private final EntryLabels labels;
     private final History history;
 
-    EntryPages(EntryReading reading, ModelInForce inForce, ValueWords words, EntryLabels labels, History history) {
+    EntryPages(EntryReading reading, ModelInForce inForce, ValueWords words, History history) {
         this.reading = reading;
         this.inForce = inForce;
         this.words = words;
-        this.labels = labels;
         this.history = history;
     }
 
@@ -55,7 +50,7 @@ class EntryPages {
                 "line", HistoryLine.of(told, entries + "/" + told.entry().seq()));
         model.addAttribute(
                 "values",
-                Stream.concat(reading.lines(told.entry()).stream(), Stream.of(event(told.entry())))
+                reading.lines(told.entry()).stream()
                         .filter(it -> !it.technical() || audited)
                         .toList());
         model.addAttribute("form", form && data != null ? reading.form(String.valueOf(data.get("task"))) : List.of());
@@ -70,10 +65,5 @@ class EntryPages {
     private @Nullable Long beside(HistoryEntry entry, int away) {
         long seq = entry.seq() + away;
         return history.at(List.of(new History.Place(entry.stream(), seq))).isEmpty() ? null : seq;
-    }
-
-    /** By which programs know what happened; people read the sentence. */
-    private Line event(HistoryEntry entry) {
-        return new Line("event", labels.of("event").words(), null, entry.event(), true);
     }
 }
