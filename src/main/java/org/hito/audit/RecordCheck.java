@@ -13,10 +13,12 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.TrailedRecords.Kind;
 import org.hito.audit.TrailedRecords.Row;
+import org.hito.audit.TrailedRecords.Rows;
 import org.hito.audit.TrailedRecords.Share;
 import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
@@ -84,42 +86,68 @@ public class RecordCheck {
             List<Difference> found = others(page).toList();
             if (!found.isEmpty() || !last.isEmpty()) {
                 Set<String> records = kinds().map(Kind::name).collect(Collectors.toSet());
-                remember(page, it -> !records.contains(it), found);
+                remember(it -> page.equals(it.path()) && !records.contains(it.kind()), found);
             }
             return found;
         }
         List<Difference> found = Objects.requireNonNull(moment.execute(status -> differences(kinds, page)));
         Set<String> names = kinds.stream().map(Kind::name).collect(Collectors.toSet());
-        remember(page, names::contains, found);
+        remember(it -> page.equals(it.path()) && names.contains(it.kind()), found);
+        return found;
+    }
+
+    /**
+     * Compares records one by one, however much that takes for each: the content of a file too.
+     *
+     * @param histories where those that are gone from their table are missed
+     */
+    public List<Difference> named(Set<org.hito.audit.Stream> histories, Set<String> names, Set<String> ids) {
+        List<Kind> asked = kinds().filter(it -> names.contains(it.name())).toList();
+        Predicate<Difference> meant =
+                it -> names.contains(it.kind()) && it.ids().values().stream().anyMatch(ids::contains);
+        Supplier<List<Difference>> compared = () -> differences(asked, histories, it -> it.named(ids)).stream()
+                .filter(meant)
+                .toList();
+        if (PastMoment.read() != null) {
+            return compared.get();
+        }
+        List<Difference> found = Objects.requireNonNull(moment.execute(status -> compared.get()));
+        remember(meant, found);
         return found;
     }
 
     /**
      * Start pages need not wait for the next comparison of everything.
      *
-     * @param compared names of the kinds that were
+     * @param compared which of the differences that are known were looked at again
      */
-    private synchronized void remember(String page, Predicate<String> compared, List<Difference> found) {
-        List<Difference> before = last.stream()
-                .filter(it -> page.equals(it.path()) && compared.test(it.kind()))
-                .toList();
+    private synchronized void remember(Predicate<Difference> compared, List<Difference> found) {
+        List<Difference> before = last.stream().filter(compared).toList();
         if (!new HashSet<>(before).equals(new HashSet<>(found))) {
             last = Stream.concat(last.stream().filter(it -> !before.contains(it)), found.stream())
                     .toList();
         }
     }
 
-    private List<Difference> differences(List<Kind> kinds, String page) {
+    /** @param besides histories that are read although no row belongs to them */
+    private List<Difference> differences(
+            List<Kind> kinds, Set<org.hito.audit.Stream> besides, Function<Rows, List<Row>> some) {
         Map<Kind, List<Row>> rows = new IdentityHashMap<>();
-        kinds.forEach(it -> rows.put(it, it.rows().on(page)));
-        Set<String> streams = rows.values().stream()
-                .flatMap(Collection::stream)
-                .map(it -> it.stream().name())
+        kinds.forEach(it -> rows.put(it, some.apply(it.rows())));
+        Set<String> streams = Stream.concat(
+                        besides.stream(),
+                        rows.values().stream().flatMap(Collection::stream).map(Row::stream))
+                .map(org.hito.audit.Stream::name)
                 .collect(Collectors.toSet());
         List<Difference> found = new ArrayList<>();
         if (!streams.isEmpty()) {
             compare(kinds, told.of(kinds, streams), it -> rows.getOrDefault(it, List.of()), found);
         }
+        return found;
+    }
+
+    private List<Difference> differences(List<Kind> kinds, String page) {
+        List<Difference> found = differences(kinds, Set.of(), it -> it.on(page));
         // one that no entry tells of may be another one with its words changed, which stands beside all others only
         boolean untold = found.stream().anyMatch(it -> it.seq() == 0);
         return (untold ? differences(kinds) : found)

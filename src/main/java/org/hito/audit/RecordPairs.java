@@ -194,12 +194,12 @@ final class RecordPairs {
     }
 
     private void differences(Key key, Side told, Side kept, Consumer<Difference> found) {
-        String page = kept.path == null ? kind.missedOn(ids(key)) : kept.path;
         for (String field : kind.fields()) {
             String entered = told.value(field).plain;
             String stands = kept.value(field).plain;
             if (!Objects.equals(entered, stands) && known(field, told)) {
                 long seq = told.value(field).seq == 0 ? told.seq : told.value(field).seq;
+                String page = kept.path == null ? kind.missedOn(new Stream(key.stream), ids(key)) : kept.path;
                 found.accept(new Difference(kind.name(), ids(key), field, entered, stands, key.stream, seq, page));
             }
         }

@@ -86,8 +86,8 @@ public interface TrailedRecords {
 
         /** The page where a record is missed that only its entry tells of, or null where the page has gone with it. */
         @Nullable
-        String missedOn(Map<String, String> named) {
-            return match == Match.LAST && named.size() == 1 ? null : rows.page(named);
+        String missedOn(Stream history, Map<String, String> named) {
+            return match == Match.LAST && named.size() == 1 ? null : rows.page(history, named);
         }
     }
 
@@ -133,8 +133,13 @@ public interface TrailedRecords {
             return all().stream().filter(it -> share.has(it.stream())).toList();
         }
 
+        /** Those with these ids, of kinds that pages list one by one; an id of anything else is left out. */
+        default List<Row> named(Set<String> ids) {
+            return List.of();
+        }
+
         /** @param named what names a record, by field of the entry */
-        default @Nullable String page(Map<String, String> named) {
+        default @Nullable String page(Stream history, Map<String, String> named) {
             return null;
         }
     }
@@ -204,12 +209,12 @@ public interface TrailedRecords {
      *
      * @param ids what names it, by the fields of the entry
      * @param values by the fields of the entry
-     * @param path page that shows it
+     * @param path page that shows it, or null where that is only looked for once it differs
      */
-    record Row(Stream stream, Map<String, ?> ids, Map<String, @Nullable Object> values, String path) {
+    record Row(Stream stream, Map<String, ?> ids, Map<String, @Nullable Object> values, @Nullable String path) {
 
         /** @param values those that name the record among them */
-        public Row(Stream stream, Map<String, @Nullable Object> values, String path) {
+        public Row(Stream stream, Map<String, @Nullable Object> values, @Nullable String path) {
             this(stream, values, values, path);
         }
     }

@@ -2,102 +2,87 @@ package org.hito.document;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.Stream;
 import org.hito.audit.TrailedRecords;
-import org.hito.audit.record.PagePath;
-import org.hito.audit.record.SummaryPages;
+import org.hito.platform.Ids;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** Where the trail holds what files are: their content by its hash. */
 @Component
-class DocumentRecords implements TrailedRecords, SummaryPages {
+class DocumentRecords implements TrailedRecords {
 
-    private static final String FILE = "file";
+    private static final String DOCUMENT = "document";
     private static final String SIZE = "size";
     private static final String TYPE = "mediaType";
     private static final String AT = "uploadedAt";
     private static final Set<String> UPLOADED = Set.of(SealedFiles.UPLOADED);
-    private static final List<String> ID = List.of("document");
+    private static final List<String> ID = List.of(DOCUMENT);
+
     private static final String TOLD =
-            "SELECT id, initiative, name, size, media_type, uploaded_by, uploaded_at, sha256 AS hash FROM document";
+            "SELECT id, initiative, name, size, media_type, uploaded_by, uploaded_at, sha256 AS hash FROM document WHERE true";
     private static final String CHANGED =
             """
             SELECT * FROM (SELECT id, initiative, name, size, media_type, uploaded_by, uploaded_at, sha256, encode(sha256(content), 'hex') AS hash FROM document) it
             WHERE hash <> sha256
             """;
-    private static final PagePath DOSSIER = new PagePath("/initiatives/{id}/dossier");
 
     private final JdbcClient jdbc;
+    private final ObjectProvider<FilePlaces> places;
 
-    DocumentRecords(JdbcClient jdbc) {
+    DocumentRecords(JdbcClient jdbc, ObjectProvider<FilePlaces> places) {
         this.jdbc = jdbc;
+        this.places = places;
     }
 
     @Override
     public List<Kind> kinds() {
+        List<String> told = List.of("name", SIZE, TYPE, EVIDENCE, AUTHOR, AT);
         return List.of(
-                new Kind(FILE, UPLOADED, ID, List.of("name", SIZE, TYPE, EVIDENCE, AUTHOR, AT), Match.EACH, new Files())
-                        .since(SIZE, TYPE, AT),
-                new Kind(FILE, UPLOADED, ID, List.of(EVIDENCE), Match.SOME, new Changed()));
+                new Kind(FilePlaces.RECORD, UPLOADED, ID, told, Match.EACH, new Files(TOLD)).since(SIZE, TYPE, AT),
+                // those whose content is another one than their rows tell
+                new Kind(FilePlaces.RECORD, UPLOADED, ID, List.of(EVIDENCE), Match.SOME, new Files(CHANGED)));
     }
 
-    @Override
-    public Optional<Summary> summary(String page) {
-        return DOSSIER.thing(page).map(it -> new Summary(Stream.initiative(it), Set.of(FILE)));
-    }
-
-    /** As their rows tell of them, which a page can ask for. */
     private final class Files implements Rows {
 
-        @Override
-        public List<Row> all() {
-            return rows(jdbc.sql(TOLD));
+        /** Ends in a condition that others may follow. */
+        private final String query;
+
+        Files(String query) {
+            this.query = query;
         }
 
         @Override
-        public List<Row> of(Set<Stream> histories) {
-            return rows(jdbc.sql(TOLD + " WHERE initiative = ANY (?)")
-                    .param(histories.stream()
-                            .flatMap(it -> it.initiative().stream())
-                            .toArray(UUID[]::new)));
+        public List<Row> all() {
+            return rows(jdbc.sql(query));
+        }
+
+        @Override
+        public List<Row> named(Set<String> ids) {
+            return rows(jdbc.sql(query + " AND id = ANY (?)")
+                    .param(ids.stream().flatMap(it -> Ids.find(it).stream()).toArray(UUID[]::new)));
         }
 
         @Override
         public List<Row> of(Share share) {
-            return share(share, TOLD + " WHERE initiative");
-        }
-    }
-
-    /** Those whose content is another one than their rows tell: hashed regularly and when they are handed out, not for each page. */
-    private final class Changed implements Rows {
-
-        @Override
-        public List<Row> all() {
-            return rows(jdbc.sql(CHANGED));
+            return share.initiatives()
+                    ? rows(jdbc.sql(query + " AND initiative >= ? AND initiative < ?")
+                            .param(share.from())
+                            .param(share.until()))
+                    : List.of();
         }
 
         @Override
-        public List<Row> of(Share share) {
-            return share(share, CHANGED + " AND initiative");
+        public @Nullable String page(Stream history, Map<String, String> named) {
+            return history.initiative()
+                    .map(it -> places.getObject().page(it, named.getOrDefault(DOCUMENT, "")))
+                    .orElse(null);
         }
-
-        @Override
-        public List<Row> of(Set<Stream> histories) {
-            return List.of();
-        }
-    }
-
-    /** @param query up to where it names the initiative */
-    private List<Row> share(Share share, String query) {
-        return share.initiatives()
-                ? rows(jdbc.sql(query + " >= ? AND initiative < ?")
-                        .param(share.from())
-                        .param(share.until()))
-                : List.of();
     }
 
     private static List<Row> rows(JdbcClient.StatementSpec asked) {
@@ -106,7 +91,7 @@ class DocumentRecords implements TrailedRecords, SummaryPages {
                     return new Row(
                             Stream.initiative(row.getObject("initiative", UUID.class)),
                             Map.of(
-                                    "document",
+                                    DOCUMENT,
                                     id,
                                     "name",
                                     row.getString("name"),
@@ -120,7 +105,7 @@ class DocumentRecords implements TrailedRecords, SummaryPages {
                                     row.getString("uploaded_by"),
                                     AT,
                                     row.getTimestamp("uploaded_at").toInstant().toString()),
-                            "/initiatives/" + row.getString("initiative") + "/dossier");
+                            null);
                 })
                 .list();
     }

@@ -52,6 +52,7 @@ public class ReadDocument {
     public byte[] content(DocumentView document) {
         byte[] content = asItLies(document.id());
         if (!sealed.intact(document, content)) {
+            sealed.tellChanged(document);
             throw new FileChanged(document);
         }
         return content;

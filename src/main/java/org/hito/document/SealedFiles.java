@@ -7,7 +7,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.audit.History;
+import org.hito.audit.RecordCheck;
 import org.hito.audit.Stream;
+import org.hito.platform.AfterRequest;
 import org.hito.platform.Ids;
 import org.hito.platform.Sha256;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -20,10 +22,12 @@ public class SealedFiles {
     static final String UPLOADED = "document.uploaded";
 
     private final History history;
+    private final RecordCheck records;
     private final JdbcClient jdbc;
 
-    SealedFiles(History history, JdbcClient jdbc) {
+    SealedFiles(History history, RecordCheck records, JdbcClient jdbc) {
         this.history = history;
+        this.records = records;
         this.jdbc = jdbc;
     }
 
@@ -50,6 +54,12 @@ public class SealedFiles {
         String id = document.id().toString();
         return Sha256.hex(content)
                 .equals(sealed(document.initiative(), Set.of(id)).get(id));
+    }
+
+    /** Whoever comes upon a changed file finds it for everybody: pages and alarms need not wait for the next comparison. */
+    void tellChanged(DocumentView document) {
+        AfterRequest.then(() -> records.named(
+                Set.of(), Set.of(FilePlaces.RECORD), Set.of(document.id().toString())));
     }
 
     private Map<String, String> sealed(UUID initiative, Set<String> ids) {

@@ -5,6 +5,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
+import org.hito.audit.RecordCheck;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.testing.As;
@@ -29,6 +30,9 @@ class SealedFilesTest {
     JdbcTemplate jdbc;
 
     @Autowired
+    RecordCheck records;
+
+    @Autowired
     MockMvc mvc;
 
     @Autowired
@@ -51,6 +55,9 @@ class SealedFilesTest {
 
         jdbc.update("UPDATE document SET content = set_byte(content, 12, 65) WHERE id = ?::uuid", file);
         assertThat(page(409, chair, "/documents/" + file)).contains("ya no es el archivo que se adjunt");
+        assertThat(records.last())
+                .as("whoever comes upon it finds it for everybody")
+                .anyMatch(it -> it.ids().containsValue(file));
         assertThat(page(200, chair, dossier))
                 .contains(DIFFERS, "cambiado despu")
                 .doesNotContain(EQUAL);

@@ -934,6 +934,34 @@ class TamperedDatabaseTest {
         assertThat(records.compare()).isEmpty();
     }
 
+    @Test
+    void a_the_alarm_about_a_file_leads_to_what_rests_on_it() throws Exception {
+        String flip = "UPDATE document SET content = set_byte(content, 3, 255 - get_byte(content, 3))";
+        String[] invoice = asOwner(
+                        List.of(flip),
+                        """
+                        SELECT d.id || ' /projects/' || s.project || ' /initiatives/' || d.initiative || '/dossier' FROM project_spending s
+                        JOIN document d ON s.evidence LIKE '%' || d.id || '%' ORDER BY d.id LIMIT 1""")
+                .split(" ");
+        Map<String, List<String>> files = new TreeMap<>();
+        records.compare().forEach(it -> files.computeIfAbsent(String.valueOf(it.path()), page -> new ArrayList<>())
+                .add(it.ids().get("document")));
+
+        assertThat(files.get(invoice[1])).contains(invoice[0]);
+        assertThat(files.keySet()).anyMatch(it -> it.startsWith("/charges/"));
+        assertThat(files.keySet()).anyMatch(it -> it.startsWith("/conditions/"));
+        for (String page : files.keySet()) {
+            assertThat(page("auditor", page)).as(page).contains("La historia dice «");
+        }
+        asOwner(List.of(flip + " WHERE id <> '" + invoice[0] + "'"), "SELECT 1");
+        records.compare();
+        assertThat(page("auditor", invoice[2]))
+                .as("a dossier does not rest on the invoice of a project")
+                .doesNotContain("La historia dice «");
+        asOwner(List.of(flip + " WHERE id = '" + invoice[0] + "'"), "SELECT 1");
+        assertThat(records.compare()).isEmpty();
+    }
+
     /** Each kind of page that lists files, with the texts in which their ids stand. */
     @Test
     void a_a_changed_byte_of_a_file_is_told_on_every_page_that_lists_it() throws Exception {
@@ -948,7 +976,7 @@ class TamperedDatabaseTest {
                         "'/initiatives/' || r.initiative || '/agreement' FROM operation_signature r ON r.evidence::text",
                         "'/initiatives/' || r.initiative || '/arrival' FROM creation_arrival_milestone r ON r.files::text",
                         "'/initiatives/' || r.initiative || '/communications' FROM operation_communication r ON r.material::text",
-                        "'/initiatives/' || r.initiative || '/dossier/print' FROM inbox_entry r ON r.data",
+                        "'/initiatives/' || r.initiative || '/dossier/print' FROM creation_dossier r ON r.content",
                         "'/projects/' || r.project || '/sheets/' || r.number FROM project_sheet r ON r.content",
                         "'/initiatives/' || substr(r.stream, 12) || '/history/' || r.seq FROM audit_entry r ON r.leaf")
                 .forEach(it -> {
@@ -966,11 +994,17 @@ class TamperedDatabaseTest {
         String flip =
                 "UPDATE document SET content = set_byte(content, 3, 255 - get_byte(content, 3)) WHERE id::text IN ('"
                         + String.join("', '", new TreeSet<>(pages.values())) + "')";
-        asOwner(List.of(flip), "SELECT 1");
-        records.compare();
+        // each by itself, as it is opened: no comparison of everything has come by
         for (String page : pages.keySet()) {
+            asOwner(List.of(flip), "SELECT 1");
             assertThat(page("auditor", page)).as(page).contains("La historia dice «");
+            assertThat(records.last()).as("start pages tell of it too").isNotEmpty();
+            asOwner(List.of(flip), "SELECT 1");
+            assertThat(page("auditor", page)).as(page).doesNotContain("La historia dice «");
+            assertThat(records.last()).as(page).isEmpty();
         }
+        asOwner(List.of(flip), "SELECT 1");
+        assertThat(records.compare()).hasSameSizeAs(new TreeSet<>(pages.values()));
         asOwner(List.of(flip), "SELECT 1");
         assertThat(records.compare()).isEmpty();
         for (String page : pages.keySet()) {

@@ -5,7 +5,10 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
 import org.hito.audit.record.SummaryPages.Summary;
@@ -32,15 +35,23 @@ public class SummaryCheck {
 
     /** Compares what the page shows: all that the same histories tell of in one go. */
     public List<Difference> on(String page) {
-        List<Summary> compared =
-                summaries(page).stream().filter(Summary::compared).toList();
-        return compared.stream()
+        List<Summary> all = summaries(page);
+        List<Summary> compared = all.stream().filter(Summary::compared).toList();
+        Stream<Difference> together = compared.stream()
                 .collect(groupingBy(Summary::histories, flatMapping(it -> it.kinds().stream(), toSet())))
                 .entrySet()
                 .stream()
                 .flatMap(it -> records.in(it.getKey(), it.getValue()).stream())
-                .filter(it -> compared.stream().anyMatch(summary -> summary.tells(it)))
+                .filter(it -> compared.stream().anyMatch(summary -> summary.tells(it)));
+        return Stream.concat(together, all.stream().flatMap(it -> listed(it).stream()))
                 .toList();
+    }
+
+    private List<Difference> listed(Summary summary) {
+        Supplier<Set<String>> listed = summary.listed();
+        return listed == null || listed.get().isEmpty()
+                ? List.of()
+                : records.named(summary.histories(), summary.kinds(), listed.get());
     }
 
     private List<Summary> summaries(String page) {

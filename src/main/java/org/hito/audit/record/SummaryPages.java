@@ -4,8 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.hito.audit.Difference;
 import org.hito.audit.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Pages that show records which are not theirs: lists, sums, the files of a project. Each module names those that show its own. */
 public interface SummaryPages {
@@ -24,8 +27,33 @@ public interface SummaryPages {
      * @param kinds of records, by name
      * @param shown which of them
      * @param compared whether they are as the page is opened; of long lists the last comparison tells
+     * @param listed ids of those that are compared one by one instead, or null
      */
-    record Summary(Set<Stream> histories, Set<String> kinds, Predicate<Difference> shown, boolean compared) {
+    record Summary(
+            Set<Stream> histories,
+            Set<String> kinds,
+            Predicate<Difference> shown,
+            boolean compared,
+            @Nullable Supplier<Set<String>> listed) {
+
+        /**
+         * Records that the page lists by their ids, which are asked for once at most.
+         *
+         * @param histories none where the page does not tell them
+         */
+        public static Summary listing(Set<Stream> histories, String kind, Supplier<Set<String>> ids) {
+            SingletonSupplier<Set<String>> once = SingletonSupplier.of(ids);
+            return new Summary(
+                    histories,
+                    Set.of(kind),
+                    it -> it.ids().values().stream().anyMatch(once.obtain()::contains),
+                    false,
+                    once::obtain);
+        }
+
+        public Summary(Set<Stream> histories, Set<String> kinds, Predicate<Difference> shown, boolean compared) {
+            this(histories, kinds, shown, compared, null);
+        }
 
         public Summary(Stream history, Set<String> kinds) {
             this(history, kinds, it -> true);

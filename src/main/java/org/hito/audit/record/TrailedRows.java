@@ -160,7 +160,7 @@ public class TrailedRows {
         }
 
         @Override
-        public @Nullable String page(Map<String, String> named) {
+        public @Nullable String page(Stream history, Map<String, String> named) {
             return named.containsKey(thing) ? page.of(named.get(thing)) : null;
         }
 

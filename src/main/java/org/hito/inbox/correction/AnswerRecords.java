@@ -141,7 +141,7 @@ class AnswerRecords implements TrailedRecords {
 
         /** An answer that is gone was given to a task, which still knows its initiative. */
         @Override
-        public @Nullable String page(Map<String, String> named) {
+        public @Nullable String page(Stream history, Map<String, String> named) {
             return jdbc.sql("SELECT initiative::text FROM inbox_task WHERE id = ? AND initiative IS NOT NULL")
                     .param(Objects.requireNonNull(named.get(TASK)))
                     .query(String.class)

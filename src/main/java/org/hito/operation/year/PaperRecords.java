@@ -170,7 +170,7 @@ class PaperRecords implements TrailedRecords, SummaryPages {
         }
 
         @Override
-        public @Nullable String page(Map<String, String> named) {
+        public @Nullable String page(Stream history, Map<String, String> named) {
             return Ids.find(named.getOrDefault(asked.id, ""))
                     .flatMap(it -> jdbc.sql("SELECT substring(papers FROM '%s') FROM %s WHERE id = ?"
                                     .formatted(YearPapers.ADDRESS, asked.table))

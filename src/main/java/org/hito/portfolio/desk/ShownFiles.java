@@ -9,14 +9,15 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.hito.audit.Stream;
 import org.hito.audit.record.SummaryPages;
+import org.hito.document.FilePlaces;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Pages that list files: whatever rests on one that was changed says so. Contents are hashed regularly and not for each page, so the last
- * comparison tells; what a page lists is looked up once a file differs.
+ * Pages that list files: whatever rests on one that was changed says so. For an auditor they are hashed as the page is opened; for others
+ * what it lists is looked up once a file is known to differ.
  */
 @Component
 class ShownFiles implements SummaryPages {
@@ -51,6 +52,10 @@ class ShownFiles implements SummaryPages {
 
     private static final String ANSWERS = "SELECT data FROM inbox_entry WHERE initiative = CAST(:id AS uuid)";
 
+    /** What its phases say now, and what they said when they were submitted. */
+    private static final String DOSSIER = ANSWERS
+            + " AND business_key = :id UNION ALL SELECT content FROM creation_dossier WHERE initiative = CAST(:id AS uuid)";
+
     private static final List<Page> PAGES = List.of(
             Page.of("/conditions/{id}", "SELECT evidence FROM council_condition WHERE id = CAST(:id AS uuid)"),
             Page.of(
@@ -77,7 +82,8 @@ class ShownFiles implements SummaryPages {
             Page.of(
                     "/initiatives/{id}/communications",
                     "SELECT material::text FROM operation_communication WHERE initiative = CAST(:id AS uuid)"),
-            Page.of("/initiatives/{id}/dossier/print", ANSWERS),
+            Page.of("/initiatives/{id}/dossier", DOSSIER),
+            Page.of("/initiatives/{id}/dossier/print", DOSSIER),
             Page.of("/initiatives/{id}/dossier/{form}/correction", ANSWERS + " AND form = :form"),
             Page.of("/initiatives/{id}/map", ANSWERS + " AND form = 'map-cluster'"),
             Page.of("/initiatives/{id}/diagram/{process}/steps/{element}", ANSWERS + " AND element = :element"),
@@ -108,20 +114,21 @@ class ShownFiles implements SummaryPages {
     public Optional<Summary> summary(String page) {
         return PAGES.stream()
                 .flatMap(it -> Optional.of(it.path.matcher(page)).filter(Matcher::matches).stream()
-                        .map(found -> files(it, found)))
-                .findFirst()
-                .map(files -> new Summary(
-                        Set.of(),
-                        Set.of("file"),
-                        it -> files.obtain().contains(it.ids().getOrDefault("document", "")),
-                        false));
+                        .map(found -> Summary.listing(history(page, found), FilePlaces.RECORD, () -> files(it, found))))
+                .findFirst();
     }
 
-    private SingletonSupplier<Set<String>> files(Page page, Matcher found) {
+    private static Set<Stream> history(String page, Matcher found) {
+        return page.startsWith("/initiatives/")
+                ? Set.of(Stream.initiative(java.util.UUID.fromString(found.group("id"))))
+                : Set.of();
+    }
+
+    private Set<String> files(Page page, Matcher found) {
         Map<String, String> parts = new HashMap<>();
         page.parts.forEach(it -> parts.put(it, found.group(it)));
-        return SingletonSupplier.of(() -> jdbc.sql(page.files).params(parts).query(String.class).list().stream()
+        return jdbc.sql(page.files).params(parts).query(String.class).list().stream()
                 .flatMap(it -> FILE.matcher(it).results().map(MatchResult::group))
-                .collect(Collectors.toSet()));
+                .collect(Collectors.toSet());
     }
 }

@@ -6,10 +6,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.hito.audit.Stream;
 import org.hito.audit.record.PagePath;
 import org.hito.audit.record.SummaryPages;
-import org.hito.platform.Ids;
+import org.hito.document.FilePlaces;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.Projects;
@@ -26,12 +27,12 @@ class FilesOnPages implements SummaryPages {
 
     private final Projects projects;
     private final ProjectSheets sheets;
-    private final ReadPapers papers;
+    private final ProjectFiles files;
 
-    FilesOnPages(Projects projects, ProjectSheets sheets, ReadPapers papers) {
+    FilesOnPages(Projects projects, ProjectSheets sheets, ProjectFiles files) {
         this.projects = projects;
         this.sheets = sheets;
-        this.papers = papers;
+        this.files = files;
     }
 
     @Override
@@ -63,9 +64,9 @@ class FilesOnPages implements SummaryPages {
     }
 
     private Summary files(Project project) {
-        return new Summary(Stream.initiative(project.initiative()), Set.of("file"), it -> Ids.find(
-                        it.ids().getOrDefault("document", ""))
-                .filter(file -> papers.names(project.id(), file))
-                .isPresent());
+        return Summary.listing(
+                Set.of(Stream.initiative(project.initiative())), FilePlaces.RECORD, () -> files.of(project).stream()
+                        .map(it -> it.document().id().toString())
+                        .collect(Collectors.toSet()));
     }
 }

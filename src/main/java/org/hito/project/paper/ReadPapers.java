@@ -20,7 +20,6 @@ import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectSheet;
 import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.ProjectStatus;
-import org.hito.project.register.Projects;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -30,7 +29,6 @@ public class ReadPapers {
 
     private final ProjectAccess access;
     private final InitiativeAccess bodies;
-    private final Projects projects;
     private final ProjectFiles files;
     private final ProjectSheets sheets;
     private final SheetContent content;
@@ -42,7 +40,6 @@ public class ReadPapers {
     ReadPapers(
             ProjectAccess access,
             InitiativeAccess bodies,
-            Projects projects,
             ProjectFiles files,
             ProjectSheets sheets,
             SheetContent content,
@@ -52,7 +49,6 @@ public class ReadPapers {
             CurrentActor currentActor) {
         this.access = access;
         this.bodies = bodies;
-        this.projects = projects;
         this.files = files;
         this.sheets = sheets;
         this.content = content;
@@ -96,12 +92,6 @@ public class ReadPapers {
         }
         papers.sort(Comparator.comparing(ProjectPaper::at));
         return List.copyOf(papers);
-    }
-
-    /** Whether the file is one of those of the project. */
-    @Transactional(readOnly = true)
-    public boolean names(UUID project, UUID document) {
-        return projects.all(List.of(project)).stream().anyMatch(it -> files.names(it, document));
     }
 
     private List<ProjectSheet> shown(Project project, boolean all) {

@@ -51,6 +51,10 @@ class ShownFilesTest {
             INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at)
               VALUES (:id, 'shown-files', 'phase-strategy', 'UserTask_MapCluster', 'map-cluster', '', 1, :id, :initiative,
                 '{"map":["' || :file || '"]}', :person, now())
+            """,
+            """
+            INSERT INTO creation_dossier (id, initiative, phase, round, item, content, sha256, at)
+            VALUES (:id, :initiative, 'STRATEGY', 9, :id, '{"map":["' || :file || '"]}', '', now())
             """);
 
     @Autowired
@@ -87,6 +91,7 @@ class ShownFilesTest {
                     initiative + "/agreement",
                     initiative + "/arrival",
                     initiative + "/communications",
+                    initiative + "/dossier",
                     initiative + "/dossier/print",
                     initiative + "/dossier/map-cluster/correction",
                     initiative + "/map",
