@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.TrailedRecords.Kind;
@@ -97,7 +96,8 @@ public class RecordCheck {
     }
 
     /**
-     * Compares records one by one, however much that takes for each: the content of a file too.
+     * Compares records one by one, however much that takes for each: the content of a file too. It is always those of today, also
+     * while the past is read, because a page of an earlier day hands out the files of today.
      *
      * @param histories where those that are gone from their table are missed
      */
@@ -105,13 +105,10 @@ public class RecordCheck {
         List<Kind> asked = kinds().filter(it -> names.contains(it.name())).toList();
         Predicate<Difference> meant =
                 it -> names.contains(it.kind()) && it.ids().values().stream().anyMatch(ids::contains);
-        Supplier<List<Difference>> compared = () -> differences(asked, histories, it -> it.named(ids)).stream()
-                .filter(meant)
-                .toList();
-        if (PastMoment.read() != null) {
-            return compared.get();
-        }
-        List<Difference> found = Objects.requireNonNull(moment.execute(status -> compared.get()));
+        List<Difference> found = Objects.requireNonNull(
+                moment.execute(status -> differences(asked, histories, it -> it.named(ids)).stream()
+                        .filter(meant)
+                        .toList()));
         remember(meant, found);
         return found;
     }

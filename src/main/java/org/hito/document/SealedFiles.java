@@ -3,6 +3,7 @@ package org.hito.document;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -12,6 +13,7 @@ import org.hito.audit.Stream;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.Ids;
 import org.hito.platform.Sha256;
+import org.hito.platform.past.Past;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -23,16 +25,25 @@ public class SealedFiles {
 
     private final History history;
     private final RecordCheck records;
+    private final Past past;
     private final JdbcClient jdbc;
 
-    SealedFiles(History history, RecordCheck records, JdbcClient jdbc) {
+    SealedFiles(History history, RecordCheck records, Past past, JdbcClient jdbc) {
         this.history = history;
         this.records = records;
+        this.past = past;
         this.jdbc = jdbc;
     }
 
-    /** Those of these ids that are documents of the initiative with another content than the trail sealed. */
+    /**
+     * Those of these ids that are documents of the initiative with another content than the trail sealed, or gone. Today, also while the past
+     * is read: those are the ones that are handed out.
+     */
     public Set<String> changed(UUID initiative, Collection<String> ids) {
+        return past.now(() -> changedNow(initiative, ids));
+    }
+
+    private Set<String> changedNow(UUID initiative, Collection<String> ids) {
         List<UUID> asked = ids.stream().flatMap(it -> Ids.find(it).stream()).toList();
         if (asked.isEmpty()) {
             return Set.of();
@@ -45,9 +56,11 @@ public class SealedFiles {
                 .list()
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        Map<String, String> sealed = sealed(initiative, found.keySet());
-        found.entrySet().removeIf(it -> it.getValue().equals(sealed.get(it.getKey())));
-        return found.keySet();
+        Map<String, String> sealed =
+                sealed(initiative, asked.stream().map(UUID::toString).collect(Collectors.toSet()));
+        return ids.stream()
+                .filter(it -> !Objects.equals(found.get(it), sealed.get(it)))
+                .collect(Collectors.toSet());
     }
 
     boolean intact(DocumentView document, byte[] content) {

@@ -16,6 +16,8 @@ import org.hito.audit.Difference;
 import org.hito.audit.EntryCheck;
 import org.hito.audit.History;
 import org.hito.audit.History.Place;
+import org.hito.audit.TrailedRecords;
+import org.hito.document.FilePlaces;
 import org.hito.platform.Ids;
 import org.hito.platform.past.Past;
 import org.hito.portfolio.InitiativeHistory.Told;
@@ -106,16 +108,22 @@ public class DifferenceWords {
                 .filter(it -> !empty(it))
                 .map(DifferenceWords::thing)
                 .collect(Collectors.toSet());
+        // of a file that is gone everything differs, which one line says
+        Set<List<Object>> gone = differences.stream()
+                .filter(it -> isContent(it) && it.table() == null)
+                .map(DifferenceWords::thing)
+                .collect(Collectors.toSet());
         Map<List<@Nullable Object>, List<Difference>> alike =
                 differences.stream().collect(Collectors.groupingBy(DifferenceWords::change));
         return differences.stream()
                 .filter(it -> !empty(it) || !telling.contains(thing(it)))
+                .filter(it -> isContent(it) || !gone.contains(thing(it)))
                 .filter(it -> !saysLess(it, alike.getOrDefault(change(it), List.of())))
                 .map(it -> {
                     DifferentParts parts = DifferentParts.of(parsed(it.trail()), parsed(it.table()));
                     return new Line(
                             it.kind(),
-                            labels.of(it.field()).words(),
+                            field(it),
                             words(it.kind(), it.field(), parts.trail(), known),
                             words(it.kind(), it.field(), parts.table(), known),
                             spoiled.contains(place(it)),
@@ -125,6 +133,19 @@ public class DifferenceWords {
                             it);
                 })
                 .toList();
+    }
+
+    private static boolean isContent(Difference it) {
+        return it.kind().equals(FilePlaces.RECORD) && it.field().equals(TrailedRecords.EVIDENCE);
+    }
+
+    private String field(Difference it) {
+        return isContent(it)
+                ? messages.getMessage(
+                        it.table() == null ? "audit.file.gone" : "audit.file.content",
+                        null,
+                        LocaleContextHolder.getLocale())
+                : labels.of(it.field()).words();
     }
 
     /** What several kinds of records hold of one thing differs alike in each, whose names tell more or less of it. */

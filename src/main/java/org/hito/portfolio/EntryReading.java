@@ -71,6 +71,9 @@ public class EntryReading {
 
     private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{64}");
 
+    /** Its name stands beside it and says the same. */
+    private static final Pattern PLACE_OF_PAPER = Pattern.compile("papers\\[\\d+]\\.path");
+
     private static final String SUBMITTED = "task.submitted";
     private static final String REPEATED = "values";
 
@@ -248,7 +251,7 @@ public class EntryReading {
             }
         } else {
             String words = value == null ? "" : values.of(event, last(key), value);
-            if (!words.isEmpty()) {
+            if (!words.isEmpty() && !PLACE_OF_PAPER.matcher(key).matches()) {
                 lines.add(new Line(key, null, words));
             }
         }

@@ -86,6 +86,13 @@ public class ValueWords {
             return list.stream().map(it -> of(event, key, it)).collect(Collectors.joining(", "));
         }
         String said = sentences.inWords(key, value);
+        if (key.equals("size") && value instanceof Number && event.startsWith("document.")) {
+            return refusals.text("document.bytes").replace("{0}", said);
+        }
+        // entries of firms without a place in the chain have always spelt that so
+        if (key.equals("chainLink") && "null".equals(value)) {
+            return "";
+        }
         if (!(value instanceof String kept) || !said.equals(kept)) {
             return said;
         }

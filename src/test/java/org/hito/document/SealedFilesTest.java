@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.util.UUID;
 import org.hito.audit.RecordCheck;
 import org.hito.creation.phase.CreationScene;
@@ -33,6 +34,9 @@ class SealedFilesTest {
     RecordCheck records;
 
     @Autowired
+    Clock clock;
+
+    @Autowired
     MockMvc mvc;
 
     @Autowired
@@ -53,6 +57,7 @@ class SealedFilesTest {
                 String.class, stage.initiative());
         page(200, chair, "/documents/" + file);
 
+        String before = "&at=" + clock.instant();
         jdbc.update("UPDATE document SET content = set_byte(content, 12, 65) WHERE id = ?::uuid", file);
         assertThat(page(409, chair, "/documents/" + file)).contains("ya no es el archivo que se adjunt");
         assertThat(records.last())
@@ -62,12 +67,22 @@ class SealedFilesTest {
                 .contains(DIFFERS, "cambiado despu")
                 .doesNotContain(EQUAL);
 
+        assertThat(page(200, chair, dossier + before)).contains(DIFFERS).doesNotContain(EQUAL);
+        assertThat(page(409, chair, "/documents/" + file))
+                .contains("Este archivo no se entrega")
+                .doesNotContain("a medias");
+
         jdbc.update("UPDATE document SET sha256 = encode(sha256(content), 'hex') WHERE id = ?::uuid", file);
         page(409, chair, "/api/documents/" + file);
         assertThat(page(200, chair, dossier)).contains(DIFFERS).doesNotContain(EQUAL);
         assertThat(page(200, stage.director(), "/api/initiatives/" + stage.initiative() + "/dossier"))
                 .contains("\"intact\":false")
                 .doesNotContain("\"intact\":true");
+
+        jdbc.update("DELETE FROM document WHERE id = ?::uuid", file);
+        assertThat(page(200, chair, dossier))
+                .contains(DIFFERS, "Archivo que se quit")
+                .doesNotContain(EQUAL);
     }
 
     private String page(int status, UUID person, String path) throws Exception {

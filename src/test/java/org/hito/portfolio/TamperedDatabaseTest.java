@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -955,6 +956,14 @@ class TamperedDatabaseTest {
         }
         asOwner(List.of(flip + " WHERE id <> '" + invoice[0] + "'"), "SELECT 1");
         records.compare();
+        assertThat(page("auditor", invoice[1] + "?at=" + Instant.now().minusSeconds(3600)))
+                .as("a page of before hands out the file of today")
+                .contains("su contenido, según su huella");
+        assertThat(mvc.perform(get(invoice[1]).with(as.visitor("admin")))
+                        .andReturn()
+                        .getResponse())
+                .satisfies(it -> assertThat(it.getStatus()).isEqualTo(404))
+                .satisfies(it -> assertThat(it.getContentAsString()).doesNotContain("fuera de Hito", "outside Hito"));
         assertThat(page("auditor", invoice[2]))
                 .as("a dossier does not rest on the invoice of a project")
                 .doesNotContain("La historia dice «");
@@ -1003,6 +1012,19 @@ class TamperedDatabaseTest {
             assertThat(page("auditor", page)).as(page).doesNotContain("La historia dice «");
             assertThat(records.last()).as(page).isEmpty();
         }
+        String those = " WHERE id::text IN ('" + String.join("', '", pages.values()) + "')";
+        asOwner(
+                List.of(
+                        "CREATE TABLE hito_was.taken AS SELECT * FROM document" + those,
+                        "DELETE FROM document" + those),
+                "SELECT 1");
+        for (String page : pages.keySet()) {
+            assertThat(page("auditor", page)).as(page).contains(": ya no está");
+        }
+        assertThat(records.last().stream().map(it -> it.ids().get("document")))
+                .as("no page takes the alarm of another one away")
+                .containsAll(pages.values());
+        asOwner(List.of("INSERT INTO document SELECT * FROM hito_was.taken", "DROP TABLE hito_was.taken"), "SELECT 1");
         asOwner(List.of(flip), "SELECT 1");
         assertThat(records.compare()).hasSameSizeAs(new TreeSet<>(pages.values()));
         asOwner(List.of(flip), "SELECT 1");

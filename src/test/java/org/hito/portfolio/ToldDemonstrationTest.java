@@ -88,6 +88,9 @@ class ToldDemonstrationTest {
     EntryReading reading;
 
     @Autowired
+    ValueWords words;
+
+    @Autowired
     InboxTasks tasks;
 
     @Autowired
@@ -204,6 +207,7 @@ class ToldDemonstrationTest {
                 .peek(it -> seen.add(it.event()))
                 .forEach(entry -> reading.lines(entry).stream()
                         .filter(it -> isRaw(it.after(), constants)
+                                || it.after().equals("null")
                                 || OF_PROGRAMS.matcher(it.after()).find()
                                         && !it.after().matches(".*\\.(pdf|csv)")
                                 || LONG_NUMBER.matcher(it.after()).matches()
@@ -212,6 +216,17 @@ class ToldDemonstrationTest {
 
         assertThat(seen).hasSizeGreaterThan(100).contains("access.refused", "initiative.check-met");
         assertThat(raw).isEmpty();
+    }
+
+    @Test
+    void whatAnEntryWasWrittenByHasAName() {
+        assertThat(entries().stream()
+                        .flatMap(List::stream)
+                        .map(HistoryEntry::reference)
+                        .filter(Objects::nonNull)
+                        .distinct())
+                .contains("actor-kinds")
+                .allSatisfy(it -> assertThat(words.ofReference(it)).doesNotMatch(OF_PROGRAMS));
     }
 
     /** Of each form one answer: those that were chosen from what its task brought along too. */

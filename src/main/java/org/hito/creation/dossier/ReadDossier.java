@@ -211,7 +211,11 @@ public class ReadDossier {
                         changed
                                 ? messages.getMessage("document.changed", null, locale())
                                 : Math.max(1, it.size() / 1024) + " KB",
-                        "/documents/" + it.id()));
+                        "/documents/" + it.id()))
+                .or(() -> changed
+                        ? Optional.of(
+                                new FormDocument(id, messages.getMessage("document.gone", null, locale()), "", ""))
+                        : Optional.empty());
     }
 
     private String author(String id) {

@@ -32,7 +32,8 @@ class PagesOfFiles implements FilePlaces {
                 UNION ALL SELECT 1, :home || '/communications', material::text FROM operation_communication WHERE initiative = :id
                 UNION ALL SELECT 2, '/projects/' || p.id || '/documents', e.data FROM project p
                     JOIN inbox_entry e ON e.business_key = p.id::text WHERE p.initiative = :id
-                UNION ALL SELECT 2, :home || '/dossier', data FROM inbox_entry WHERE initiative = :id AND business_key = CAST(:id AS text)
+                UNION ALL SELECT 2, :home || '/dossier' || coalesce('?phase=' || upper(substring(process from '^phase-(mobilisation|strategy|structuring|implementation)$')), ''), data
+                    FROM inbox_entry WHERE initiative = :id AND business_key = CAST(:id AS text)
                 UNION ALL SELECT 3, :home || '/history/' || seq, leaf FROM audit_entry WHERE stream = 'initiative:' || :id AND event = 'document.uploaded'
             ) place (nearness, page, files) WHERE strpos(files, :file) > 0 ORDER BY nearness, page LIMIT 1
             """;

@@ -3,6 +3,7 @@ package org.hito.portfolio.desk;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -14,6 +15,8 @@ import org.hito.audit.record.SummaryPages;
 import org.hito.document.FilePlaces;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
 
 /**
  * Pages that list files: whatever rests on one that was changed says so. For an auditor they are hashed as the page is opened; for others
@@ -29,8 +32,23 @@ class ShownFiles implements SummaryPages {
     /** What parts of addresses look like; all others are words. */
     private static final Map<String, String> PARTS = Map.of("id", UUID, "number", "\\d{1,9}");
 
+    /** Whose the thing is that a path begins with: a file that is gone is missed in the history of that initiative. */
+    private static final Map<String, String> INITIATIVES = Map.of(
+            "initiatives", "SELECT CAST(:id AS uuid)",
+            "conditions",
+                    "SELECT i.initiative FROM council_condition c JOIN council_item i ON i.id = c.item WHERE c.id = CAST(:id AS uuid)",
+            "contributions", "SELECT initiative FROM contribution WHERE id = CAST(:id AS uuid)",
+            "charges",
+                    "SELECT s.initiative FROM service_delivery d JOIN cluster_service s ON s.id = d.service WHERE d.id = CAST(:id AS uuid)",
+            "indicators", "SELECT initiative FROM results_indicator WHERE id = CAST(:id AS uuid)",
+            "networks", "SELECT initiative FROM business_network WHERE id = CAST(:id AS uuid)",
+            "representations", "SELECT initiative FROM operation_representation WHERE id = CAST(:id AS uuid)",
+            "projects", "SELECT initiative FROM project WHERE id = CAST(:id AS uuid)",
+            "tasks", "SELECT initiative FROM inbox_task WHERE id = :task",
+            "audit", "SELECT CAST(substring(:stream from '^initiative:(%s)$') AS uuid)".formatted(UUID));
+
     /** @param files texts in which the ids of the files stand */
-    private record Page(Pattern path, List<String> parts, String files) {
+    private record Page(Pattern path, List<String> parts, String initiative, String files) {
 
         static Page of(String path, String files) {
             List<String> parts =
@@ -38,7 +56,8 @@ class ShownFiles implements SummaryPages {
             String pattern = PART.matcher(path)
                     .replaceAll(it -> Matcher.quoteReplacement(
                             "(?<" + it.group(1) + ">" + PARTS.getOrDefault(it.group(1), "[^/]+") + ")"));
-            return new Page(Pattern.compile(pattern), parts, files);
+            String initiative = Objects.requireNonNull(INITIATIVES.get(path.split("/", -1)[1]));
+            return new Page(Pattern.compile(pattern), parts, initiative, files);
         }
     }
 
@@ -52,9 +71,12 @@ class ShownFiles implements SummaryPages {
 
     private static final String ANSWERS = "SELECT data FROM inbox_entry WHERE initiative = CAST(:id AS uuid)";
 
-    /** What its phases say now, and what they said when they were submitted. */
+    /** What the phase that is asked for says now, and what it said when it was submitted. */
     private static final String DOSSIER = ANSWERS
-            + " AND business_key = :id UNION ALL SELECT content FROM creation_dossier WHERE initiative = CAST(:id AS uuid)";
+            + """
+             AND business_key = :id AND (:phase = '' OR process = 'phase-' || lower(:phase) OR process NOT LIKE 'phase-%')
+            UNION ALL SELECT content FROM creation_dossier WHERE initiative = CAST(:id AS uuid) AND upper(:phase) IN ('', phase)
+            """;
 
     private static final List<Page> PAGES = List.of(
             Page.of("/conditions/{id}", "SELECT evidence FROM council_condition WHERE id = CAST(:id AS uuid)"),
@@ -114,19 +136,27 @@ class ShownFiles implements SummaryPages {
     public Optional<Summary> summary(String page) {
         return PAGES.stream()
                 .flatMap(it -> Optional.of(it.path.matcher(page)).filter(Matcher::matches).stream()
-                        .map(found -> Summary.listing(history(page, found), FilePlaces.RECORD, () -> files(it, found))))
+                        .map(found -> summary(it, found)))
                 .findFirst();
     }
 
-    private static Set<Stream> history(String page, Matcher found) {
-        return page.startsWith("/initiatives/")
-                ? Set.of(Stream.initiative(java.util.UUID.fromString(found.group("id"))))
-                : Set.of();
+    private Summary summary(Page page, Matcher found) {
+        Map<String, String> parts = new HashMap<>(Map.of("phase", askedPhase()));
+        page.parts.forEach(it -> parts.put(it, found.group(it)));
+        Set<Stream> histories = jdbc.sql(page.initiative).params(parts).query(String.class).list().stream()
+                .filter(Objects::nonNull)
+                .map(it -> Stream.initiative(java.util.UUID.fromString(it)))
+                .collect(Collectors.toSet());
+        return Summary.listing(histories, FilePlaces.RECORD, () -> files(page, parts));
     }
 
-    private Set<String> files(Page page, Matcher found) {
-        Map<String, String> parts = new HashMap<>();
-        page.parts.forEach(it -> parts.put(it, found.group(it)));
+    private static String askedPhase() {
+        return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes asked
+                ? Objects.requireNonNullElse(asked.getRequest().getParameter("phase"), "")
+                : "";
+    }
+
+    private Set<String> files(Page page, Map<String, String> parts) {
         return jdbc.sql(page.files).params(parts).query(String.class).list().stream()
                 .flatMap(it -> FILE.matcher(it).results().map(MatchResult::group))
                 .collect(Collectors.toSet());

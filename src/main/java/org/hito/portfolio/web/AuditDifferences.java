@@ -1,5 +1,6 @@
 package org.hito.portfolio.web;
 
+import jakarta.servlet.http.HttpServletResponse;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,6 +28,8 @@ import org.hito.portfolio.InitiativeHistory.Told;
 import org.hito.portfolio.TrailNames;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
 
 /** What tables and trail tell differently, in words. */
 @Component
@@ -81,6 +84,9 @@ public class AuditDifferences {
 
     /** For auditors the records of the page are compared as it is opened, for others the last comparison tells. */
     public Shown on(String page) {
+        if (isRefused() && !audits()) {
+            return new Shown(false, List.of());
+        }
         Set<Difference> found = new LinkedHashSet<>();
         boolean audits = audits();
         if (audits) {
@@ -128,6 +134,17 @@ public class AuditDifferences {
                                 audits ? it.path() : null))
                         .toList(),
                 things.size() - first.size());
+    }
+
+    /** Whoever may not see a thing learns nothing of it, neither that it is there nor that it was changed. */
+    private static boolean isRefused() {
+        HttpServletResponse answer =
+                RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes asked
+                        ? asked.getResponse()
+                        : null;
+        return answer != null
+                && (answer.getStatus() == HttpServletResponse.SC_NOT_FOUND
+                        || answer.getStatus() == HttpServletResponse.SC_FORBIDDEN);
     }
 
     private boolean audits() {

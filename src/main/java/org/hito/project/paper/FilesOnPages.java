@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.hito.audit.Stream;
 import org.hito.audit.record.PagePath;
 import org.hito.audit.record.SummaryPages;
@@ -65,8 +64,6 @@ class FilesOnPages implements SummaryPages {
 
     private Summary files(Project project) {
         return Summary.listing(
-                Set.of(Stream.initiative(project.initiative())), FilePlaces.RECORD, () -> files.of(project).stream()
-                        .map(it -> it.document().id().toString())
-                        .collect(Collectors.toSet()));
+                Set.of(Stream.initiative(project.initiative())), FilePlaces.RECORD, () -> files.ids(project));
     }
 }

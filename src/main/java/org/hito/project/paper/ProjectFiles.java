@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.actor.funding.Contributions;
@@ -52,8 +53,12 @@ class ProjectFiles {
         this.words = words;
     }
 
-    /** In the order in which they were first shown. */
-    List<Used> of(Project project) {
+    /** Also of those that somebody has taken away. */
+    Set<String> ids(Project project) {
+        return uses(project).keySet();
+    }
+
+    private Map<String, String> uses(Project project) {
         Map<String, String> uses = new LinkedHashMap<>();
         entries.about(project.id().toString()).forEach(it -> submitted(it, uses));
         spendings.all(project.id()).forEach(it -> it.evidence()
@@ -64,6 +69,12 @@ class ProjectFiles {
             contributions.movements(given.id()).forEach(it -> it.evidence()
                     .forEach(file -> uses.putIfAbsent(file, use)));
         });
+        return uses;
+    }
+
+    /** In the order in which they were first shown. */
+    List<Used> of(Project project) {
+        Map<String, String> uses = uses(project);
         Map<String, DocumentView> known = new LinkedHashMap<>();
         documents
                 .views(project.initiative(), uses.keySet())

@@ -100,8 +100,10 @@ class ShownFilesTest {
                     initiative + "/history/" + uploaded,
                     "/audit/streams/initiative:" + stage.initiative() + "/" + uploaded,
                     "/tasks/shown-files")) {
-                assertThat(tells(page, file)).as(page).isTrue();
-                assertThat(tells(page, UUID.randomUUID().toString())).as(page).isFalse();
+                assertThat(tells(page, stage.initiative(), file)).as(page).isTrue();
+                assertThat(tells(page, stage.initiative(), UUID.randomUUID().toString()))
+                        .as(page)
+                        .isFalse();
             }
             status.setRollbackOnly();
         });
@@ -113,13 +115,13 @@ class ShownFilesTest {
                 "/projects/" + ID + "/sheets/1",
                 initiative + "/history/verification",
                 initiative)) {
-            assertThat(tells(other, file)).as(other).isFalse();
+            assertThat(tells(other, stage.initiative(), file)).as(other).isFalse();
         }
     }
 
-    private boolean tells(String page, String file) {
-        Difference changed =
-                new Difference("file", Map.of("document", file), "evidence", "a", "b", "initiative:any", 1, "/");
+    private boolean tells(String page, UUID initiative, String file) {
+        Difference changed = new Difference(
+                "file", Map.of("document", file), "evidence", "a", "b", "initiative:" + initiative, 1, "/");
         return pages.summaries(page).stream().anyMatch(it -> it.shown().test(changed));
     }
 }
