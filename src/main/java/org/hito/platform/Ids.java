@@ -3,9 +3,13 @@ package org.hito.platform;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 
 /** Ids are opaque to callers: one that cannot be ours is simply unknown. */
 public final class Ids {
+
+    private static final int LONGEST = 36;
+    private static final int DASHES = 4;
 
     private Ids() {}
 
@@ -34,6 +38,10 @@ public final class Ids {
     }
 
     public static Optional<UUID> find(String id) {
+        // most of what histories ask about is words, and an exception for each costs more than their sentence
+        if (id.length() > LONGEST || StringUtils.countOccurrencesOf(id, "-") != DASHES) {
+            return Optional.empty();
+        }
         try {
             return Optional.of(UUID.fromString(id));
         } catch (IllegalArgumentException e) {

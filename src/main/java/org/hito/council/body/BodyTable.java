@@ -102,6 +102,8 @@ public class BodyTable {
                 .list();
     }
 
+    private static final Rows<Held> HELD = Rows.of(Held.class);
+
     private record Held(UUID person, UUID seat, UUID body, String bodyName, String kind, String position) {
 
         HeldSeat asSeat() {
@@ -129,7 +131,7 @@ public class BodyTable {
                         """)
                 .param("day", day)
                 .param("people", people.toArray(UUID[]::new))
-                .query(Held.class)
+                .query(HELD)
                 .list()
                 .stream()
                 .collect(Collectors.groupingBy(Held::person, Collectors.mapping(Held::asSeat, Collectors.toList())));

@@ -11,13 +11,21 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** Begins with the embedded database, where there is to be one, while Spring still reads its configuration, and with classes after it. */
 public class DatabaseAhead implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
+    /** Of a lambda Spring does not know what it listens to, and finds out by an exception for every event and request. */
+    private record Abandon(StartingDatabase database) implements ApplicationListener<ApplicationFailedEvent> {
+        @Override
+        public void onApplicationEvent(ApplicationFailedEvent failed) {
+            database.abandon();
+        }
+    }
+
     @Override
     public void initialize(ConfigurableApplicationContext context) {
         String folder = context.getEnvironment().getProperty("hito.data-dir");
         if (folder != null && !DemoByDefault.namesDatabase(context.getEnvironment())) {
             StartingDatabase database = StartingDatabase.begin(Path.of(folder), ClassesAhead::begin);
             context.getBeanFactory().registerSingleton("startingDatabase", database);
-            context.addApplicationListener((ApplicationListener<ApplicationFailedEvent>) failed -> database.abandon());
+            context.addApplicationListener(new Abandon(database));
         } else if (folder != null) {
             NextData.carryOnIn(Path.of(folder));
         }
