@@ -97,7 +97,7 @@ public class InboxTasks {
                         .toArray(String[]::new),
                 Arrays.stream(all.roles()).filter(OF_ONE::contains).toArray(String[]::new),
                 new UUID[0]);
-        return table.page(alone, true, true, null, null, null, limit);
+        return table.page(alone, MyTasks.Scope.BOTH, null, null, null, limit);
     }
 
     /**
@@ -164,6 +164,6 @@ public class InboxTasks {
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<TaskRow> openTo(String role, UUID initiative) {
         Audience.Answers whoever = Audience.Answers.toOne(NOBODY, Audience.key(role, initiative));
-        return table.page(whoever, false, true, initiative, null, null, MOST);
+        return table.page(whoever, MyTasks.Scope.AVAILABLE, initiative, null, null, MOST);
     }
 }

@@ -106,8 +106,7 @@ public class MyTasks implements InboxCount {
         Cursor cursor = Cursor.parse(after, 2);
         List<TaskRow> rows = table.page(
                 audience.of(person),
-                scope != Scope.AVAILABLE,
-                scope != Scope.MINE,
+                scope,
                 initiative,
                 cursor == null ? null : cursor.instant(0),
                 cursor == null ? null : cursor.part(1),
@@ -178,7 +177,7 @@ public class MyTasks implements InboxCount {
     /** Whether the acting person may complete tasks in this initiative now: holders of tasks may upload to it. */
     public boolean holdsTaskIn(UUID initiative) {
         UUID person = currentActor.person();
-        return !table.page(audience.of(person), true, true, initiative, null, null, 1)
+        return !table.page(audience.of(person), Scope.BOTH, initiative, null, null, 1)
                 .isEmpty();
     }
 

@@ -46,7 +46,7 @@ public class Notices {
             """
             CASE WHEN n.until IS NULL THEN n.at > :news OR n.event = ANY (:lasting) ELSE n.until > :now END
               AND NOT (n.event = ANY (:lasting)
-                AND EXISTS (SELECT 1 FROM initiative i WHERE i.id = n.initiative AND i.status = 'ON_HOLD'))
+                AND EXISTS (SELECT 1 FROM initiative i WHERE i.id = n.initiative AND i.status = 'ON_HOLD' OFFSET 0))
               AND NOT EXISTS (SELECT 1 FROM inbox_notice_dismissed d WHERE d.notice = n.id AND d.person = :person)
             """;
 
@@ -57,11 +57,14 @@ public class Notices {
     private static final String OF_ROLES = firstOf(
             "unnest(:roles) AS held (role)", "split_part(n.key, '@', 1) = held.role", Audience.HELD.formatted("n.key"));
 
-    /** They are in their order before anything else is asked of them; {@code OFFSET} keeps the two apart. */
+    /**
+     * They are in their order before anything else is asked of them; a limit that is none keeps the two apart,
+     * and lets PostgreSQL expect an early end, so that it follows the index instead of sorting them all.
+     */
     private static String firstOf(String held, String of, String mine) {
         return """
                SELECT first.id FROM %s CROSS JOIN LATERAL (
-                 SELECT n.id FROM (SELECT * FROM inbox_notice n WHERE %s ORDER BY at DESC, id OFFSET 0) AS n
+                 SELECT n.id FROM (SELECT * FROM inbox_notice n WHERE %s ORDER BY at DESC, id LIMIT (SELECT NULL::int)) AS n
                  WHERE %s AND %s ORDER BY n.at DESC, n.id LIMIT :limit) AS first
                """
                 .formatted(held, of, mine, STANDING);

@@ -90,16 +90,13 @@ class TaskTable {
 
     List<TaskRow> page(
             Audience.Answers answers,
-            boolean mine,
-            boolean available,
+            MyTasks.Scope scope,
             @Nullable UUID initiative,
             @Nullable Instant afterDue,
             @Nullable String afterId,
             int rows) {
-        var query = answers.bind(jdbc.sql(TasksOfPerson.sql(answers, initiative != null, !available, afterId != null)))
-                .param("mine", mine)
-                .param("available", available)
-                .param("rows", rows);
+        var query =
+                answers.bind(jdbc.sql(TasksOfPerson.sql(answers, initiative != null, scope, afterId != null, rows)));
         query = initiative == null ? query : query.param("initiative", initiative);
         query = afterId == null || afterDue == null
                 ? query
@@ -111,8 +108,6 @@ class TaskTable {
     List<TaskRow> ofDays(Audience.Answers answers, List<Instant> days, Set<String> without, int rows) {
         String[] bounds = days.stream().map(Instant::toString).toArray(String[]::new);
         return answers.bind(jdbc.sql(TasksOfPerson.ofDays(answers)))
-                .param("mine", true)
-                .param("available", true)
                 .param("first", bounds[0])
                 .param("last", bounds[bounds.length - 1])
                 .param("begins", Arrays.copyOf(bounds, bounds.length - 1))
@@ -125,10 +120,7 @@ class TaskTable {
 
     /** How many tasks wait for the person, counted no further than the cap. */
     int count(Audience.Answers answers, int cap) {
-        return answers.bind(jdbc.sql(TasksOfPerson.count(answers)))
-                .param("mine", true)
-                .param("available", true)
-                .param("rows", cap)
+        return answers.bind(jdbc.sql(TasksOfPerson.count(answers, cap)))
                 .query(Integer.class)
                 .single();
     }

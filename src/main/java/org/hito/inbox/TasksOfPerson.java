@@ -7,9 +7,11 @@ package org.hito.inbox;
  */
 final class TasksOfPerson {
 
-    private static final String FREE = "((:mine AND t.assignee = :person) OR (:available AND t.assignee IS NULL))";
+    private static final String MINE = "t.assignee = :person";
+    private static final String AVAILABLE = "t.assignee IS NULL";
+    private static final String FREE = "(" + MINE + " OR " + AVAILABLE + ")";
 
-    private static final String KEYS = "unnest(:keys)";
+    private static final String KEYS = "unnest(CAST((SELECT :keys) AS text[]))";
 
     private static final String ROWS = "inbox_audience";
 
@@ -35,7 +37,7 @@ final class TasksOfPerson {
     /** Where teams or groups are too many to name, each role goes through its tasks until enough of them are the person's. */
     private static final String BY_ROLE =
             """
-            SELECT first.task FROM unnest(:roles) AS held (role) CROSS JOIN LATERAL (
+            SELECT first.task FROM unnest(CAST((SELECT :roles) AS text[])) AS held (role) CROSS JOIN LATERAL (
               SELECT a.task FROM %s a JOIN inbox_task t ON t.id = a.task AND %s
               WHERE split_part(a.key, '@', 1) = held.role AND a.due IS NOT NULL %s AND %s
               ORDER BY a.due, a.task LIMIT :rows) AS first
@@ -51,22 +53,40 @@ final class TasksOfPerson {
     private TasksOfPerson() {}
 
     /**
-     * Asks for {@code :mine}, {@code :available}, {@code :rows}, and what the answers bind.
+     * Asks for what the answers bind.
      *
      * @param ofInitiative only those of {@code :initiative}
-     * @param taken only those that the person has taken
+     * @param scope whether those that the person has taken, those that are free, or both
      * @param goesOn only those after {@code :afterDue} and {@code :afterId}
      */
-    static String sql(Audience.Answers answers, boolean ofInitiative, boolean taken, boolean goesOn) {
-        if (ofInitiative || taken) {
+    static String sql(Audience.Answers answers, boolean ofInitiative, MyTasks.Scope scope, boolean goesOn, int rows) {
+        return atMost(rows, sql(answers, ofInitiative, scope, goesOn));
+    }
+
+    /**
+     * Planning these takes longer than answering them, and PostgreSQL keeps a plan only where no parameter would make it cheaper. So the
+     * limit is written out, and how many keys there are is hidden in a subquery.
+     */
+    private static String atMost(int rows, String sql) {
+        return sql.replace(":rows", String.valueOf(rows));
+    }
+
+    private static String sql(Audience.Answers answers, boolean ofInitiative, MyTasks.Scope scope, boolean goesOn) {
+        String which =
+                switch (scope) {
+                    case MINE -> MINE;
+                    case AVAILABLE -> AVAILABLE;
+                    case BOTH -> FREE;
+                };
+        if (ofInitiative || scope == MyTasks.Scope.MINE) {
             return OF_FEW.formatted(
-                    ofInitiative ? "t.initiative = :initiative" : "t.assignee = :person",
-                    FREE,
+                    ofInitiative ? "t.initiative = :initiative" : MINE,
+                    which,
                     goesOn ? "AND (t.due_order, t.id) > (:afterDue, :afterId)" : "",
                     answers.to("a.key"));
         }
         return OF_ALL.formatted(
-                first(answers, KEYS, ROWS, goesOn ? "AND (a.due, a.task) > (:afterDue, :afterId)" : "", FREE));
+                first(answers, KEYS, ROWS, goesOn ? "AND (a.due, a.task) > (:afterDue, :afterId)" : "", which));
     }
 
     /** The first {@code :rows} of each key on each of the days from {@code :begins} to {@code :ends}, without those of some forms; most keys have none. */
@@ -86,10 +106,12 @@ final class TasksOfPerson {
                         FREE + " AND t.form <> ALL (:without)"));
     }
 
-    /** Counts them, no further than {@code :rows}. */
-    static String count(Audience.Answers answers) {
-        return "SELECT least(count(DISTINCT task), :rows) FROM (" + first(answers, KEYS, ROWS, "", FREE)
-                + ") AS counted";
+    /** Counts them, no further than the cap. */
+    static String count(Audience.Answers answers, int cap) {
+        return atMost(
+                cap,
+                "SELECT least(count(DISTINCT task), :rows) FROM (" + first(answers, KEYS, ROWS, "", FREE)
+                        + ") AS counted");
     }
 
     private static String first(Audience.Answers answers, String keys, String rows, String on, String which) {

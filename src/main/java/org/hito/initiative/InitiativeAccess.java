@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -55,14 +56,20 @@ public class InitiativeAccess {
 
     /** The condition that the acting person sees more than the name of {@code initiative i}; {@link #bind} gives it what it asks for. */
     public static final String SEEN =
+            "(:audit OR i.body = ANY (:bodies) OR i.advisory_body = ANY (:bodies) OR " + InitiativeAccess.IN_TEAM + ")";
+
+    /**
+     * Few teams are named. Of many each is looked up as a list comes to it: without {@code OFFSET} PostgreSQL reads them all beforehand.
+     */
+    private static final String IN_TEAM =
             """
-            (:audit OR i.body = ANY (:bodies) OR i.advisory_body = ANY (:bodies)
-              OR EXISTS (SELECT 1 FROM hito_past.team_today t WHERE t.initiative = i.id AND t.person = :person))
+            i.id = ANY (:teams) OR :manyTeams
+              AND EXISTS (SELECT 1 FROM hito_past.team_today t WHERE t.initiative = i.id AND t.person = :person OFFSET 0)
             """;
 
     /** Whether there is any initiative of which {@link #SEEN} holds: asked once, so that for whoever has none nothing is gone through. */
     public static final String SEES_ANY =
-            "(:audit OR cardinality(:bodies) > 0 OR EXISTS (SELECT 1 FROM hito_past.team_today t WHERE t.person = :person))";
+            "(:audit OR cardinality(:bodies) > 0 OR cardinality(:teams) > 0 OR :manyTeams)";
 
     private final Initiatives initiatives;
     private final Team team;
@@ -88,7 +95,15 @@ public class InitiativeAccess {
 
     public StatementSpec bind(StatementSpec statement) {
         PersonView person = people.current();
+        Optional<List<Team.Member>> few = team.fewOf(person.id());
         return statement
+                .param(
+                        "teams",
+                        few.stream()
+                                .flatMap(List::stream)
+                                .map(Team.Member::initiative)
+                                .toArray(UUID[]::new))
+                .param("manyTeams", few.isEmpty())
                 .param("audit", person.has(Role.AUDITOR))
                 .param("bodies", bodiesOf(person.id()).toArray(UUID[]::new))
                 .param("person", person.id());

@@ -33,9 +33,8 @@ public class InitiativeList {
             SELECT i.id, i.reference, i.name, lower(i.name) AS sort_name, i.status, i.phase, i.director, i.stand_in, i.stand_in_until, i.demo, i.registered_at,
               i.held_until, i.whole, m.statuses, m.rounds, m.planned, m.first, m.decided, m.brought_in
             FROM (SELECT i.*, seen.whole FROM initiative i
-              CROSS JOIN LATERAL (SELECT :audit OR coalesce(i.body = ANY (:bodies), false) OR coalesce(i.advisory_body = ANY (:bodies), false) OR EXISTS
-                (SELECT 1 FROM hito_past.team_today t WHERE t.initiative = i.id AND t.person = :person) AS whole) seen
-              WHERE (seen.whole OR :names) %s
+              CROSS JOIN LATERAL (SELECT coalesce(%1$s, false) AS whole) seen
+                  WHERE (%1$s OR :names) %2$s
             """
                     + ORDER
                     + """
@@ -150,12 +149,8 @@ public class InitiativeList {
     }
 
     private StatementSpec query(String where, int rows) {
-        PersonView person = people.current();
-        return jdbc.sql(ROWS.formatted(where))
-                .param("audit", person.has(Role.AUDITOR))
-                .param("names", person.has(Role.ADMINISTRATOR))
-                .param("bodies", access.bodiesOf(person.id()).toArray(UUID[]::new))
-                .param("person", person.id())
+        return access.bind(jdbc.sql(ROWS.formatted(InitiativeAccess.SEEN, where)))
+                .param("names", people.current().has(Role.ADMINISTRATOR))
                 .param("rows", rows);
     }
 

@@ -33,6 +33,10 @@ public class DecisionRegister {
                CASE WHEN roll.papers_closed THEN '' ELSE i.search_text END) LIKE ALL (:words)
             """;
 
+    private static final String ROUNDS =
+            "SELECT r.id FROM council_round r JOIN council_item i ON i.id = r.item WHERE r.status = 'CLOSED'";
+    private static final String SEEN = " AND " + ReaderScope.over("r.id", "");
+    private static final String NEWEST_FIRST = " ORDER BY r.closed_at DESC, r.id DESC";
     private static final String REVIEW_DUE = " AND w.due <= :today AND newer.outcome IS NULL";
 
     private final JdbcClient jdbc;
@@ -51,9 +55,10 @@ public class DecisionRegister {
 
     public PageOf<Decision> page(DecisionFilter filter, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
-        var query = ofReader(where(filter)
+        boolean byRound = filter.text() == null && filter.review() == null;
+        var query = scope.bind(jdbc.sql((byRound ? ROUNDS : DecisionRows.DECISIONS) + SEEN + where(filter)
                         + (cursor == null ? "" : " AND (r.closed_at, r.id) < (:closedAt, :id)")
-                        + " ORDER BY r.closed_at DESC, r.id DESC LIMIT :rows")
+                        + NEWEST_FIRST + " LIMIT :rows"))
                 .param("rows", limit + 1)
                 .param("body", filter.body())
                 .param("initiative", filter.initiative())
@@ -71,7 +76,22 @@ public class DecisionRegister {
         if (cursor != null) {
             query = query.param("closedAt", Timestamp.from(cursor.instant(0))).param("id", cursor.id(1));
         }
-        return PageOf.cut(query.query(DecisionRows.ROW).list(), limit, it -> Cursor.of(it.decidedAt(), it.id()));
+        List<Decision> found = byRound
+                ? whole(query.query(UUID.class).list())
+                : query.query(DecisionRows.ROW).list();
+        return PageOf.cut(found, limit, it -> Cursor.of(it.decidedAt(), it.id()));
+    }
+
+    /**
+     * Planning this takes four times as long as answering it. Which rounds they are is hidden in a subquery, so that PostgreSQL keeps one plan
+     * for all readers and filters.
+     */
+    private List<Decision> whole(List<UUID> seen) {
+        return scope.bind(jdbc.sql(
+                        DecisionRows.DECISIONS + " AND r.id = ANY (CAST((SELECT :rounds) AS uuid[]))" + NEWEST_FIRST))
+                .param("rounds", seen.toArray(UUID[]::new))
+                .query(DecisionRows.ROW)
+                .list();
     }
 
     /**
@@ -152,6 +172,6 @@ public class DecisionRegister {
     }
 
     private JdbcClient.StatementSpec ofReader(String rest) {
-        return scope.bind(jdbc.sql(DecisionRows.DECISIONS + " AND " + ReaderScope.over("r.id", "") + rest));
+        return scope.bind(jdbc.sql(DecisionRows.DECISIONS + SEEN + rest));
     }
 }

@@ -103,9 +103,9 @@ public class OpenWithoutTask {
         return read(jdbc.sql(LEFT + LONGEST_FIRST));
     }
 
-    /** Those of these initiatives. */
+    /** Those of these initiatives. How many they are is hidden in a subquery, so that PostgreSQL keeps a plan that takes long to make. */
     List<Left> in(Collection<UUID> initiatives) {
-        return read(jdbc.sql(LEFT + " AND f.initiative = ANY (:initiatives)" + LONGEST_FIRST)
+        return read(jdbc.sql(LEFT + " AND f.initiative = ANY (CAST((SELECT :initiatives) AS uuid[]))" + LONGEST_FIRST)
                 .param("initiatives", initiatives.toArray(UUID[]::new)));
     }
 

@@ -104,11 +104,13 @@ public class ProjectAccess {
      * The condition that the acting person sees {@code project p}: everything, or what belongs to own initiatives and groups, what that
      * person decides or decided at a gate, and what is or was before an own body, unless recused from it. {@link #bind} gives it what
      * it asks for, and tells whether there is any way to see one: for whoever has none, as administrators, no project is looked at.
+     * Groups and gates are hidden in subqueries: PostgreSQL would weigh each of thousands by itself as it plans.
      */
     static final String SEEN =
             """
             (:any AND (:all OR EXISTS (SELECT 1 FROM %s t WHERE t.initiative = p.initiative AND t.person = :person)
-              OR p.working_group = ANY (:groups) OR p.id = ANY (:decided)
+              OR p.working_group IN (SELECT unnest(CAST((SELECT :groups) AS uuid[])))
+              OR p.id IN (SELECT unnest(CAST((SELECT :decided) AS uuid[])))
               OR (p.id IN (SELECT b.project FROM project_sheet b WHERE b.body = ANY (:bodies)) AND NOT EXISTS (
                 SELECT 1 FROM project_sheet b JOIN council_item i ON i.id = b.item
                 WHERE b.project = p.id AND b.body = ANY (:bodies) AND %s))))

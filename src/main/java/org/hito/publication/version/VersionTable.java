@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.CanonicalJson;
 import org.hito.platform.NotFound;
+import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.hito.platform.Sha256;
 import org.hito.publication.page.PublicPage;
@@ -50,14 +51,16 @@ class VersionTable {
 
     /** All that are public now, by name of the initiative; those of initiatives that ended among them. */
     List<PageVersion> published() {
-        return jdbc.sql(
+        return ReadOnce.read(new Published(), () -> jdbc.sql(
                         """
                         SELECT v.* FROM publication_version v JOIN initiative i ON i.id = v.initiative
                         WHERE v.status = 'PUBLISHED' ORDER BY i.name, i.id
                         """)
                 .query(ROW)
-                .list();
+                .list());
     }
+
+    private record Published() {}
 
     Optional<PageVersion> published(UUID initiative) {
         return jdbc.sql("SELECT * FROM publication_version WHERE initiative = ? AND status = 'PUBLISHED'")
