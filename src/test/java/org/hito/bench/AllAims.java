@@ -24,16 +24,19 @@ final class AllAims {
 
     private final Table table;
     private final Path small;
+    private final Path full;
     private final Path large;
     private final List<Exception> failures = new ArrayList<>();
 
     /**
      * @param small data folder with the demonstration
-     * @param large data folder that has grown from it
+     * @param full one that has grown from it until its lists fill their pages
+     * @param large one that has grown far more
      */
-    AllAims(Table table, Path small, Path large) {
+    AllAims(Table table, Path small, Path full, Path large) {
         this.table = table;
         this.small = small;
+        this.full = full;
         this.large = large;
     }
 
@@ -49,29 +52,49 @@ final class AllAims {
                         .atMost(Duration.ofMinutes(20))
                         .pollInterval(Duration.ofSeconds(1))
                         .until(() -> checkpoints() > checkpoints);
-                attempt("Pages", () -> {
-                    Crowd.warm(many);
-                    new Pages(few, many).measure(table);
-                });
+                attempt("Pages", () -> pages(few, many));
+                attempt("The slowest page", () -> SlowestPage.measure(table, many, large));
                 attempt("What a page weighs", () -> weight(few));
                 attempt("Beside the engine", () -> besideTheEngine(few, many));
             }
             // last, for it leaves one person with the tasks of thousands of initiatives
-            attempt("Two copies", () -> besideACopy(few));
+            attempt("Two copies", this::twoCopies);
         }
         return failures;
     }
 
-    void besideACopy(Server first) throws Exception {
-        Path data = small.resolveSibling("copy");
+    private void pages(Server few, Server many) throws Exception {
+        try (Server enough = Server.hito(full)) {
+            // the first time meanwhile: a minute after its start a server looks through the entries that it has not
+            // seen yet
+            for (int i = 0; i < 2; i++) {
+                Crowd.warm(many);
+                Crowd.warm(enough);
+                Quiet.await(large);
+            }
+            new Pages(few, enough, many).measure(table);
+        }
+    }
+
+    /** Both are new, so that Java has translated as much of one as of the other. */
+    private void twoCopies() throws Exception {
+        try (Server first = copy("first");
+                Server second = copy("second")) {
+            Copies copies = new Copies(first, second);
+            copies.warm();
+            Quiet.await(small);
+            copies.measure(table);
+        }
+    }
+
+    private Server copy(String name) throws Exception {
+        Path data = small.resolveSibling(name);
         // votes are sealed with keys that both know
         Path keys = small.resolve("secret-votes");
         if (Files.exists(keys)) {
             FileSystemUtils.copyRecursively(keys, data.resolve("secret-votes"));
         }
-        try (Server second = Server.copyOf(small, data)) {
-            new Copies(first, second).measure(table);
-        }
+        return Server.copyOf(small, data);
     }
 
     private interface Part {
@@ -106,6 +129,7 @@ final class AllAims {
             OpenTasks.fillEngine(small, "engine", OpenTasks.FEW);
             OpenTasks.fillHito(large, OpenTasks.MANY);
             OpenTasks.fillEngine(large, "engine", OpenTasks.MANY);
+            Quiet.await(large);
             OpenTasks.measure(table, few, many, engines);
             Completions completions = new Completions(few, engineWithFew);
             completions.measure(table, 1);

@@ -19,8 +19,8 @@ import tools.jackson.databind.json.JsonMapper;
 final class Completions {
 
     private static final Aim AIM = Aim.atLeast(1);
-    private static final int WARM = 3;
-    private static final int TURNS = 7;
+    private static final int WARM = 20;
+    private static final int TURNS = 11;
     private static final int EACH = 15;
     private static final String TWO_SHORT =
             "{\"variables\":{\"first\":{\"value\":\"one\",\"type\":\"String\"},\"second\":{\"value\":\"two\",\"type\":\"String\"}}}";

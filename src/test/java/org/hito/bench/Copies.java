@@ -15,7 +15,7 @@ final class Copies {
 
     private static final int CLIENTS = 4;
     private static final int WARM = 20;
-    private static final int TURNS = 7;
+    private static final int TURNS = 21;
     private static final int EACH = 15;
     private static final int CONTESTED = 20;
 
@@ -29,24 +29,29 @@ final class Copies {
         this.copies = List.of(new Caller(first, ready.bearer()), new Caller(second, ready.bearer()));
     }
 
+    void warm() throws Exception {
+        ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
+        try {
+            for (int i = 0; i < WARM; i++) {
+                alone(threads, 0);
+                alone(threads, 1);
+            }
+        } finally {
+            threads.shutdown();
+        }
+    }
+
     void measure(Table table) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
         try {
-            // the first one has worked for minutes by now, and the second one would be measured while it compiles
-            for (int i = 0; i < WARM; i++) {
-                complete(threads, bySecond, copies.subList(1, 2));
-            }
             double[] medians = Turns.medians(
                     1,
                     TURNS,
-                    List.of(
-                            () -> complete(threads, ready, copies),
-                            () -> complete(threads, ready, one()),
-                            () -> complete(threads, ready, one())));
+                    List.of(() -> complete(threads, copies), () -> alone(threads, 0), () -> alone(threads, 1)));
             table.add(Row.of(
                     "completions by REST, " + CLIENTS + " clients, two copies of Hito beside one",
                     medians[0],
-                    medians[1],
+                    (medians[1] + medians[2]) / 2,
                     Row::aSecond,
                     Aim.atLeast(0.95),
                     medians[2] / medians[1]));
@@ -56,14 +61,15 @@ final class Copies {
         }
     }
 
-    private List<Caller> one() {
-        return copies.subList(0, 1);
+    private double alone(ExecutorService threads, int copy) throws Exception {
+        return complete(threads, List.of(copies.get(copy)));
     }
 
-    private static double complete(ExecutorService threads, ReadyTasks tasks, List<Caller> callers) throws Exception {
+    private double complete(ExecutorService threads, List<Caller> callers) throws Exception {
         List<Callable<String>> work = new ArrayList<>();
         for (int i = 0; i < CLIENTS * EACH; i++) {
-            Ready task = tasks.next();
+            // both prepare, whoever completes
+            Ready task = (i % 2 == 0 ? ready : bySecond).next();
             Caller caller = callers.get(i % callers.size());
             work.add(() -> caller.post(task.path(), task.body()));
         }

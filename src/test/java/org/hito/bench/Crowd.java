@@ -52,9 +52,9 @@ final class Crowd {
 
     private Crowd() {}
 
-    /** A server that has just started is slower than one that has worked, whatever its data. */
+    /** A server that has just started is slower than one that has worked, whatever its data: twice this is what {@link #measure} does. */
     static void warm(Server server) throws Exception {
-        open(visits(server, PEOPLE), WARM, Duration.ZERO);
+        open(visits(server, PEOPLE), WARM.plus(LONG).dividedBy(2), Duration.ZERO);
     }
 
     static void measure(Table table, Server server) throws Exception {

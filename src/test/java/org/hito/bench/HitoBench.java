@@ -23,10 +23,14 @@ class HitoBench {
 
     private static final Path ALL = Path.of("target", "bench").toAbsolutePath();
     private static final Path SMALL = ALL.resolve("small");
+    private static final Path FULL = ALL.resolve("full");
     private static final Path LARGE = ALL.resolve("large");
 
     /** How many times the demonstration the large data are; fewer for a quick look. */
     private static final int TIMES = Integer.getInteger("hito.bench.times", 700);
+
+    /** From so many times the demonstration on, every list fills its page. */
+    private static final int TIMES_OF_FULL = 25;
 
     private static Duration firstStart;
 
@@ -37,13 +41,18 @@ class HitoBench {
         try (Server first = Server.hito(SMALL)) {
             firstStart = first.start;
         }
+        enlarge(FULL, TIMES_OF_FULL);
+        enlarge(LARGE, TIMES);
+    }
+
+    private static void enlarge(Path data, int times) throws Exception {
         try (Stream<Path> files = Files.walk(SMALL)) {
             for (Path file : (Iterable<Path>) files::iterator) {
                 // PostgreSQL wants its folder to itself
-                Files.copy(file, LARGE.resolve(SMALL.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+                Files.copy(file, data.resolve(SMALL.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
             }
         }
-        EnlargeFolder.enlarge(LARGE, TIMES);
+        EnlargeFolder.enlarge(data, times);
     }
 
     @AfterAll
@@ -56,7 +65,7 @@ class HitoBench {
         Table table = new Table(Path.of("target", "bench.md"));
         table.note("First start, which plays the demonstration: %s. Large data: %d times the demonstration."
                 .formatted(Row.seconds(firstStart.toNanos()), TIMES));
-        List<Exception> failures = new AllAims(table, SMALL, LARGE).measure();
+        List<Exception> failures = new AllAims(table, SMALL, FULL, LARGE).measure();
         System.out.println(table.text());
         assertThat(failures).isEmpty();
     }

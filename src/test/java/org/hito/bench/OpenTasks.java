@@ -19,8 +19,8 @@ final class OpenTasks {
     static final int FEW = 1_000;
     static final int MANY = 100_000;
 
-    private static final int WARM = 30;
-    private static final int TURNS = 60;
+    private static final int WARM = 1_000;
+    private static final int TURNS = 200;
     private static final String OURS = "/api/tasks?limit=25";
     private static final String THEIRS = "/task?maxResults=25&assignee=" + EngineRest.ASSIGNEE;
 

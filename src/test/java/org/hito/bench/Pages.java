@@ -4,27 +4,33 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.bench.Row.Aim;
 
-/** The same page on large data and on small, one after the other. */
+/**
+ * The same page on large data and on small, one after the other. Lists of the small data have a few lines, so it is opened as well where
+ * they are full already: what is left of the ratio there is owed to the size of the data, the rest to what the page shows.
+ */
 final class Pages {
 
     private static final Aim AIM = Aim.atMost(1.5);
     /** Many of them nobody has opened before: what Java has not translated yet says nothing of the data. */
     private static final int WARM = 40;
 
-    private static final int TURNS = 15;
+    private static final int TURNS = 41;
     private static final Pattern INITIATIVE = Pattern.compile("href=\"/initiatives/([0-9a-f-]{36})\"");
 
     private final Server small;
+    private final Server full;
     private final Server large;
     private final Map<String, Person[]> people = new LinkedHashMap<>();
 
-    Pages(Server small, Server large) {
+    Pages(Server small, Server full, Server large) {
         this.small = small;
+        this.full = full;
         this.large = large;
     }
 
@@ -32,23 +38,40 @@ final class Pages {
     private record Page(String name, String by, String path) {}
 
     void measure(Table table) throws Exception {
+        List<String> shown = new ArrayList<>(List.of(
+                "",
+                "| page | KiB, small | full | large | ms, small | full | large | large against full |",
+                "|---".repeat(8) + "|"));
         for (Page page : pages()) {
-            Person[] both = people(page.by);
+            Person[] all = people(page.by);
             double[] medians = Turns.medians(
                     WARM,
                     TURNS,
                     List.of(
-                            () -> both[1].open(page.path),
-                            () -> both[0].open(page.path),
-                            () -> both[0].open(page.path)));
+                            () -> all[1].open(page.path),
+                            () -> all[0].open(page.path),
+                            () -> all[2].open(page.path),
+                            () -> all[0].open(page.path)));
             table.add(Row.of(
                     page.name + ", large against small",
                     medians[0],
                     medians[1],
                     Row::millis,
                     AIM,
-                    medians[2] / medians[1]));
+                    medians[3] / medians[1]));
+            shown.add(String.format(
+                    Locale.ROOT,
+                    "| %s | %d | %d | %d | %.1f | %.1f | %.1f | %.2f |",
+                    page.name,
+                    all[0].body(page.path).length() / 1024,
+                    all[2].body(page.path).length() / 1024,
+                    all[1].body(page.path).length() / 1024,
+                    medians[1] / 1e6,
+                    medians[2] / 1e6,
+                    medians[0] / 1e6,
+                    medians[0] / medians[2]));
         }
+        table.note(String.join("\n", shown) + "\n");
     }
 
     private List<Page> pages() throws IOException, InterruptedException {
@@ -80,7 +103,7 @@ final class Pages {
 
     private Person[] people(String name) throws IOException, InterruptedException {
         if (!people.containsKey(name)) {
-            people.put(name, new Person[] {new Person(small, name), new Person(large, name)});
+            people.put(name, new Person[] {new Person(small, name), new Person(large, name), new Person(full, name)});
         }
         return people.get(name);
     }

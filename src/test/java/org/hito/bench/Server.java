@@ -93,6 +93,8 @@ final class Server implements AutoCloseable {
         int port = freePort();
         List<String> command = new ArrayList<>(start);
         command.addAll(List.of("--server.address=127.0.0.1", "--server.port=" + port, "--hito.data-dir=" + data));
+        // what comes by itself some minutes after a start would meet one side of a row, and not the other
+        command.addAll(List.of("--hito.checks.after=12h", "--hito.steps.keep=0"));
         command.addAll(settings);
         return new Server(command, port, "/sign-in", data.resolveSibling(data.getFileName() + ".log"));
     }

@@ -13,7 +13,7 @@ final class Turns {
     }
 
     /** What takes longer gets fewer turns. */
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private static final int FEWEST = 3;
 

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -49,19 +48,6 @@ class PagesOfAnySizeTest {
     private static final int BLOCKS_OF_ROW = 20;
 
     private static final int ROWS_OF_PAGE = 100;
-
-    /** Of the initiative that operates. */
-    private static final String ONE = "/initiatives/{one}";
-
-    private static final String ERASURE = "/people/{person}/erasure";
-
-    /** The promoter council, and the advisory council of one initiative. */
-    private static final List<String> BODIES = List.of("/bodies", "/bodies/{council}", "/bodies/{advisers}");
-
-    /** Hardly a name is without it. */
-    private static final String COMMONEST = "/search?q=de";
-
-    private static final Map<String, List<String>> PAGES = pages();
 
     @Autowired
     Environment environment;
@@ -107,91 +93,6 @@ class PagesOfAnySizeTest {
             return "%d to %d statements, %d to %d blocks, of these %s"
                     .formatted(statements, later.statements, all(), later.all(), most);
         }
-    }
-
-    private static Map<String, List<String>> pages() {
-        Map<String, List<String>> pages = new LinkedHashMap<>();
-        pages.put(
-                "director",
-                List.of(
-                        "/",
-                        "/inbox",
-                        "/initiatives",
-                        "/projects",
-                        "/decisions",
-                        "/actors",
-                        "/minutes",
-                        "/me",
-                        "/search?q=conjunta",
-                        COMMONEST,
-                        "/lately",
-                        "/conditions",
-                        "/services",
-                        "/communities",
-                        "/mails",
-                        "/cockpit",
-                        "/cockpit/council",
-                        "/calendar",
-                        "/charges",
-                        "/actors/duplicates",
-                        "/inbox?scope=mine",
-                        ONE,
-                        ONE + "/actors",
-                        ONE + "/council",
-                        ONE + "/history",
-                        ONE + "/projects",
-                        ONE + "/results"));
-        pages.put(
-                "auditor",
-                List.of(
-                        "/",
-                        "/inbox",
-                        "/initiatives",
-                        "/decisions",
-                        "/audit",
-                        "/audit/system",
-                        "/audit/system?kind=identity",
-                        "/audit/sample?seed=a",
-                        "/audit/times",
-                        "/audit/times/cases",
-                        "/audit/search?words=xylofon",
-                        // waits until all histories are looked through, which the next ones need
-                        "/audit/clues.json?clue=SAME_FIRM",
-                        "/audit/clues?clue=SAME_FIRM",
-                        "/audit/clues",
-                        "/community",
-                        "/lately",
-                        "/projects",
-                        "/charges",
-                        "/cockpit",
-                        "/findings",
-                        "/retention",
-                        ONE));
-        pages.put(
-                "chair",
-                List.of("/", "/initiatives", "/decisions", "/minutes", "/projects", "/lately", COMMONEST, ONE));
-        pages.put("council1", List.of("/", "/inbox", "/decisions", "/calendar", "/projects", "/conditions"));
-        pages.put("secretary", List.of("/", "/inbox", "/minutes", "/cockpit/council", COMMONEST));
-        pages.put("professional", List.of("/", "/projects", "/calendar", "/charges", "/cockpit"));
-        pages.put(
-                "admin",
-                List.of(
-                        "/",
-                        "/people",
-                        "/decisions",
-                        "/calendar",
-                        "/projects",
-                        "/lately",
-                        "/charges",
-                        "/invitations",
-                        "/mail-queue",
-                        "/retention",
-                        ERASURE));
-        for (String reader : List.of("director", "auditor", "chair", "professional", "admin")) {
-            pages.merge(reader, BODIES, (one, other) -> Stream.concat(one.stream(), other.stream())
-                    .toList());
-        }
-        return pages;
     }
 
     @Test
@@ -250,31 +151,16 @@ class PagesOfAnySizeTest {
     private Map<String, Asked> asked(JdbcTemplate server) throws Exception {
         // connections read their settings when they are opened
         pool.unwrap(HikariDataSource.class).getHikariPoolMXBean().softEvictConnections();
-        String one = server.queryForObject(
-                "SELECT id::text FROM initiative WHERE status = 'OPERATING' AND demo ORDER BY reference LIMIT 1",
-                String.class);
-        String council = server.queryForObject(
-                "SELECT id::text FROM council_body WHERE kind = 'PROMOTER_COUNCIL' AND demo ORDER BY created_at LIMIT 1",
-                String.class);
-        String advisers = server.queryForObject(
-                "SELECT id::text FROM council_body WHERE kind = 'ADVISORY_COUNCIL' AND demo ORDER BY created_at LIMIT 1",
-                String.class);
-        String person = server.queryForObject("SELECT id::text FROM person WHERE username = 'council1'", String.class);
         findWords(server);
         Map<String, Asked> asked = new LinkedHashMap<>();
-        for (Map.Entry<String, List<String>> reader : PAGES.entrySet()) {
-            RequestPostProcessor visitor = as.visitor(reader.getKey());
-            for (String page : reader.getValue()) {
-                String path = page.replace("{one}", one)
-                        .replace("{person}", person)
-                        .replace("{council}", council)
-                        .replace("{advisers}", advisers);
-                // the first time texts and models are read that are kept afterwards
-                open(path, visitor);
-                server.execute("SELECT pg_stat_statements_reset()");
-                open(path, visitor);
-                asked.put(reader.getKey() + " " + page, read(server));
-            }
+        Map<String, RequestPostProcessor> visitors = new HashMap<>();
+        for (GrowingPages.Page page : GrowingPages.in(server)) {
+            RequestPostProcessor visitor = visitors.computeIfAbsent(page.reader(), as::visitor);
+            // the first time texts and models are read that are kept afterwards
+            open(page.path(), visitor);
+            server.execute("SELECT pg_stat_statements_reset()");
+            open(page.path(), visitor);
+            asked.put(page.name(), read(server));
         }
         return asked;
     }

@@ -1,0 +1,43 @@
+package org.hito.bench;
+
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import org.awaitility.Awaitility;
+import org.hito.platform.database.ServedDatabase;
+
+/** Waits for two quiet cores: what a server does by itself after its data have grown would be measured as if pages did it. */
+final class Quiet {
+
+    /** Of all cores; asking takes a little of them itself. */
+    private static final double IDLE = 0.2;
+
+    private static final String AT_WORK =
+            "SELECT count(*) FROM pg_stat_activity WHERE state = 'active' AND pid <> pg_backend_pid() AND query_start < now() - interval '0.2 s'";
+
+    private Quiet() {}
+
+    /** @param data folder of the server whose database is waited for */
+    static void await(Path data) throws Exception {
+        OperatingSystemMXBean machine = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        try (Connection superuser = new ServedDatabase(data).superuser("postgres")) {
+            Awaitility.await("two quiet cores")
+                    .atMost(Duration.ofMinutes(30))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .during(Duration.ofSeconds(3))
+                    .until(() -> machine.getCpuLoad() < IDLE && rests(superuser));
+        }
+    }
+
+    private static boolean rests(Connection database) throws SQLException {
+        try (Statement statement = database.createStatement();
+                ResultSet count = statement.executeQuery(AT_WORK)) {
+            return count.next() && count.getInt(1) == 0;
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package org.hito.bench.data;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** Pages behind which more lies as a community grows, each for those who open it. */
+public final class GrowingPages {
+
+    /** @param name the same in every database, which its path is not */
+    public record Page(String reader, String name, String path) {}
+
+    /** Of the initiative that operates. */
+    private static final String ONE = "/initiatives/{one}";
+
+    private static final String ERASURE = "/people/{person}/erasure";
+
+    /** The promoter council, and the advisory council of one initiative. */
+    private static final List<String> BODIES = List.of("/bodies", "/bodies/{council}", "/bodies/{advisers}");
+
+    /** Hardly a name is without it. */
+    private static final String COMMONEST = "/search?q=de";
+
+    private GrowingPages() {}
+
+    /** @param server a database that has grown from the demonstration */
+    public static List<Page> in(JdbcTemplate server) {
+        String one = server.queryForObject(
+                "SELECT id::text FROM initiative WHERE status = 'OPERATING' AND demo ORDER BY reference LIMIT 1",
+                String.class);
+        String council = server.queryForObject(
+                "SELECT id::text FROM council_body WHERE kind = 'PROMOTER_COUNCIL' AND demo ORDER BY created_at LIMIT 1",
+                String.class);
+        String advisers = server.queryForObject(
+                "SELECT id::text FROM council_body WHERE kind = 'ADVISORY_COUNCIL' AND demo ORDER BY created_at LIMIT 1",
+                String.class);
+        String person = server.queryForObject("SELECT id::text FROM person WHERE username = 'council1'", String.class);
+        List<Page> all = new ArrayList<>();
+        pages().forEach((reader, pages) -> pages.forEach(page -> all.add(new Page(
+                reader,
+                reader + " " + page,
+                page.replace("{one}", one)
+                        .replace("{person}", person)
+                        .replace("{council}", council)
+                        .replace("{advisers}", advisers)))));
+        return all;
+    }
+
+    private static Map<String, List<String>> pages() {
+        Map<String, List<String>> pages = new LinkedHashMap<>();
+        pages.put(
+                "director",
+                List.of(
+                        "/",
+                        "/inbox",
+                        "/initiatives",
+                        "/projects",
+                        "/decisions",
+                        "/actors",
+                        "/minutes",
+                        "/me",
+                        "/search?q=conjunta",
+                        COMMONEST,
+                        "/lately",
+                        "/conditions",
+                        "/services",
+                        "/communities",
+                        "/mails",
+                        "/cockpit",
+                        "/cockpit/council",
+                        "/calendar",
+                        "/charges",
+                        "/actors/duplicates",
+                        "/inbox?scope=mine",
+                        ONE,
+                        ONE + "/actors",
+                        ONE + "/council",
+                        ONE + "/history",
+                        ONE + "/projects",
+                        ONE + "/results"));
+        pages.put(
+                "auditor",
+                List.of(
+                        "/",
+                        "/inbox",
+                        "/initiatives",
+                        "/decisions",
+                        "/audit",
+                        "/audit/system",
+                        "/audit/system?kind=identity",
+                        "/audit/sample?seed=a",
+                        "/audit/times",
+                        "/audit/times/cases",
+                        "/audit/search?words=xylofon",
+                        // waits until all histories are looked through, which the next ones need
+                        "/audit/clues.json?clue=SAME_FIRM",
+                        "/audit/clues?clue=SAME_FIRM",
+                        "/audit/clues",
+                        "/community",
+                        "/lately",
+                        "/projects",
+                        "/charges",
+                        "/cockpit",
+                        "/findings",
+                        "/retention",
+                        ONE));
+        pages.put(
+                "chair",
+                List.of("/", "/initiatives", "/decisions", "/minutes", "/projects", "/lately", COMMONEST, ONE));
+        pages.put("council1", List.of("/", "/inbox", "/decisions", "/calendar", "/projects", "/conditions"));
+        pages.put("secretary", List.of("/", "/inbox", "/minutes", "/cockpit/council", COMMONEST));
+        pages.put("professional", List.of("/", "/projects", "/calendar", "/charges", "/cockpit"));
+        pages.put(
+                "admin",
+                List.of(
+                        "/",
+                        "/people",
+                        "/decisions",
+                        "/calendar",
+                        "/projects",
+                        "/lately",
+                        "/charges",
+                        "/invitations",
+                        "/mail-queue",
+                        "/retention",
+                        ERASURE));
+        for (String reader : List.of("director", "auditor", "chair", "professional", "admin")) {
+            pages.merge(reader, BODIES, (one, other) -> Stream.concat(one.stream(), other.stream())
+                    .toList());
+        }
+        return pages;
+    }
+}
