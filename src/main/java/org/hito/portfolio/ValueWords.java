@@ -83,7 +83,9 @@ public class ValueWords {
     /** @param event that the value is of: several enumerations may share a constant */
     public String of(String event, String key, @Nullable Object value) {
         if (value instanceof List<?> list) {
-            return list.stream().map(it -> of(event, key, it)).collect(Collectors.joining(", "));
+            List<String> all = list.stream().map(it -> of(event, key, it)).toList();
+            return String.join(
+                    all.stream().allMatch(it -> it.endsWith(".")) && key.equals("reasons") ? " " : ", ", all);
         }
         String said = sentences.inWords(key, value);
         if (key.equals("size") && value instanceof Number && event.startsWith("document.")) {

@@ -16,8 +16,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Finds beans by their type with less work. Those of a type with parameters it finds among those of the type alone, which are known. Spring holds every definition against
- * each such type, and its security asks for thirty of them for each of its chains: a tenth of the start.
+ * Finds beans by their type with less work. Those of a type with parameters it finds among those of the type alone, which are
+ * known: Spring holds every definition against each such type, and its security asks for thirty of them for each of its chains.
  */
 class KnownBeans extends DefaultListableBeanFactory {
 
