@@ -17,9 +17,8 @@ spring:
   datasource:
     hikari:
       maximum-pool-size: 8
-      # many ask at once, and each of them wants an answer at once: helpers for one take the cores from the others;
-      # what is read lies in memory or on a disk without heads, so a list follows its index and does not sort all that there is
-      connection-init-sql: SET max_parallel_workers_per_gather = 0; SET random_page_cost = 1.1
+      # many ask at once, and each of them wants an answer at once: helpers for one take the cores from the others
+      connection-init-sql: SET max_parallel_workers_per_gather = 0
       data-source-properties:
         reWriteBatchedInserts: true
         tcpKeepAlive: true

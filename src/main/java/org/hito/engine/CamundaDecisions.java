@@ -18,7 +18,10 @@ import org.camunda.bpm.dmn.engine.delegate.DmnDecisionTableEvaluationEvent;
 import org.camunda.bpm.dmn.engine.delegate.DmnEvaluatedDecisionRule;
 import org.camunda.bpm.dmn.engine.impl.DefaultDmnEngineConfiguration;
 import org.camunda.bpm.dmn.engine.impl.DmnDecisionTableImpl;
+import org.camunda.bpm.dmn.engine.impl.DmnDecisionTableInputImpl;
+import org.camunda.bpm.dmn.engine.impl.DmnDecisionTableOutputImpl;
 import org.camunda.bpm.dmn.engine.impl.DmnDecisionTableRuleImpl;
+import org.camunda.bpm.dmn.engine.impl.DmnExpressionImpl;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.DecisionDefinition;
 import org.jspecify.annotations.Nullable;
@@ -78,15 +81,39 @@ class CamundaDecisions implements Decisions {
     }
 
     @Override
-    public List<String> rows(String decision, int version) {
+    public List<Rule> rules(String decision, int version) {
         DecisionDefinition definition = repository
                 .createDecisionDefinitionQuery()
                 .decisionDefinitionKey(decision)
                 .decisionDefinitionVersion(version)
                 .singleResult();
         return definition != null && known(definition).table.getDecisionLogic() instanceof DmnDecisionTableImpl table
-                ? table.getRules().stream().map(DmnDecisionTableRuleImpl::getId).toList()
+                ? table.getRules().stream().map(it -> rule(table, it)).toList()
                 : List.of();
+    }
+
+    private static Rule rule(DmnDecisionTableImpl table, DmnDecisionTableRuleImpl rule) {
+        Map<String, String> cells = new LinkedHashMap<>();
+        for (int i = 0; i < table.getInputs().size(); i++) {
+            DmnDecisionTableInputImpl column = table.getInputs().get(i);
+            add(cells, column.getName(), column.getId(), rule.getConditions().get(i));
+        }
+        for (int i = 0; i < table.getOutputs().size(); i++) {
+            DmnDecisionTableOutputImpl column = table.getOutputs().get(i);
+            add(
+                    cells,
+                    column.getName(),
+                    column.getOutputName(),
+                    rule.getConclusions().get(i));
+        }
+        return new Rule(rule.getId(), Collections.unmodifiableMap(cells));
+    }
+
+    /** @param key stands for a column without a heading */
+    private static void add(Map<String, String> cells, @Nullable String heading, String key, DmnExpressionImpl cell) {
+        if (cell.getExpression() != null && !cell.getExpression().isBlank()) {
+            cells.merge(heading == null ? key : heading, cell.getExpression(), (one, other) -> one + ", " + other);
+        }
     }
 
     private Known known(DecisionDefinition definition) {

@@ -41,8 +41,11 @@ public interface Decisions {
     /** The newest version of a table, whichever process uses it. */
     Table latest(String decision);
 
-    /** Ids of the rows of a table in their order; none where there never was that version. */
-    List<String> rows(String decision, int version);
+    /** @param cells what it asks and answers, by the headings of the columns in their order; an empty one is left out */
+    record Rule(String id, Map<String, String> cells) {}
+
+    /** The rows of a table in their order; none where there never was that version. */
+    List<Rule> rules(String decision, int version);
 
     /** Evaluates the table in the deployment of a process definition. */
     Evaluation evaluate(String processDefinitionId, String decision, Map<String, Object> inputs);

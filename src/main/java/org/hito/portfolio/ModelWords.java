@@ -36,7 +36,9 @@ class ModelWords {
         }
         Matcher table = VERSION.matcher(String.valueOf(reference));
         if (data.get("rules") instanceof List<?> rules && table.matches()) {
-            List<String> rows = decisions.rows(table.group(1), Integer.parseInt(table.group(2)));
+            List<String> rows = decisions.rules(table.group(1), Integer.parseInt(table.group(2))).stream()
+                    .map(Decisions.Rule::id)
+                    .toList();
             said.put("rules", rules.stream().map(it -> row(rows, it)).toList());
         }
         return said;

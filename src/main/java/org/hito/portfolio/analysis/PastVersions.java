@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.engine.Decisions;
 import org.hito.engine.DeployedForms;
 import org.hito.engine.DeployedForms.DeployedForm;
 import org.hito.engine.DeployedSources;
@@ -48,6 +49,7 @@ public class PastVersions {
     private final DeployedSources sources;
     private final DeployedForms forms;
     private final Models models;
+    private final Decisions decisions;
     private final FormTextSource texts;
     private final MessageSource messages;
 
@@ -56,12 +58,14 @@ public class PastVersions {
             DeployedSources sources,
             DeployedForms forms,
             Models models,
+            Decisions decisions,
             FormTextSource texts,
             MessageSource messages) {
         this.versions = versions;
         this.sources = sources;
         this.forms = forms;
         this.models = models;
+        this.decisions = decisions;
         this.texts = texts;
         this.messages = messages;
     }
@@ -132,7 +136,11 @@ public class PastVersions {
                         .stream()
                         .map(this::withPeople)
                         .toList();
-            case TABLE -> List.of();
+            case TABLE ->
+                TableChanges.between(
+                        decisions.rules(before.key(), before.version()),
+                        decisions.rules(after.key(), after.version()),
+                        number -> messages.getMessage("analysis.version.row", new Object[] {number}, locale()));
         };
     }
 

@@ -134,6 +134,31 @@ class PastVersionsTest {
     }
 
     @Test
+    void a_minimum_that_was_raised_in_a_table_is_told_forwards_from_either_version() throws IOException {
+        String first = Files.readString(Path.of("bpmn/creation/phase-readiness.dmn"))
+                .replace("\"phase-readiness\"", "\"tested-table\"");
+        deploy("bpmn/creation/tested-table.dmn", first);
+        deploy("bpmn/creation/tested-table.dmn", first.replaceFirst("&gt;= 3", "&gt;= 5"));
+
+        assertThat(versions.show("tested-table:2", null).changes())
+                .extracting(Change::kind, Change::element, Change::before, Change::after)
+                .containsExactly(tuple(
+                        Kind.CHANGED,
+                        "Rule_CommitmentMet",
+                        "Empresas comprometidas: >= 3",
+                        "Empresas comprometidas: >= 5"));
+        UUID anybody = scene.person("anybody", null);
+        for (String asked : List.of("tested-table:2", "tested-table:1&with=2")) {
+            assertThat(page(anybody, "/versions?of=" + asked))
+                    .contains(
+                            "de la versión 1 a la 2",
+                            "Fila 1",
+                            "cambió su contenido",
+                            "Empresas comprometidas: &gt;= 5");
+        }
+    }
+
+    @Test
     void the_entry_of_a_finished_task_leads_to_its_form_and_to_the_model_in_force() {
         Stage stage = scene.registered();
         scene.workOn(stage, "formulate-hypothesis");

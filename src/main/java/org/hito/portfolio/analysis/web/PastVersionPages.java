@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.hito.engine.DeployedSources.Source;
 import org.hito.engine.DeployedVersions.Kind;
+import org.hito.engine.DeployedVersions.Version;
 import org.hito.portfolio.analysis.Change;
 import org.hito.portfolio.analysis.PastVersions;
 import org.hito.portfolio.analysis.PastVersions.Shown;
@@ -55,6 +56,12 @@ class PastVersionPages {
             return "portfolio/versions";
         }
         Shown shown = versions.show(of.strip(), with);
+        Version other = shown.other();
+        if (other != null && other.version() > shown.version().version()) {
+            // people read a change forwards in time: what came later is new, and not gone
+            shown = versions.show(
+                    shown.thing().key() + ":" + other.version(), shown.version().version());
+        }
         page.addAttribute("shown", shown);
         page.addAttribute("notes", notes(shown.changes(), false, locale));
         page.addAttribute("removed", notes(shown.changes(), true, locale));
