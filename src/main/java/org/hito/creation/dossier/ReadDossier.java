@@ -213,8 +213,11 @@ public class ReadDossier {
                                 : Math.max(1, it.size() / 1024) + " KB",
                         "/documents/" + it.id()))
                 .or(() -> changed
-                        ? Optional.of(
-                                new FormDocument(id, messages.getMessage("document.gone", null, locale()), "", ""))
+                        ? Optional.of(new FormDocument(
+                                id,
+                                messages.getMessage("audit.record.file", null, locale()),
+                                messages.getMessage("document.gone", null, locale()),
+                                ""))
                         : Optional.empty());
     }
 
