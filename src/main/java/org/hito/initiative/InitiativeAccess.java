@@ -55,17 +55,10 @@ public class InitiativeAccess {
     private static final Set<Sight> MORE_THAN_NAME = EnumSet.of(Sight.AUDIT, Sight.TEAM, Sight.BODY, Sight.ADVISER);
 
     /** The condition that the acting person sees more than the name of {@code initiative i}; {@link #bind} gives it what it asks for. */
-    public static final String SEEN =
-            "(:audit OR i.body = ANY (:bodies) OR i.advisory_body = ANY (:bodies) OR " + InitiativeAccess.IN_TEAM + ")";
+    public static final String SEEN = seen("OFFSET 0");
 
-    /**
-     * Few teams are named. Of many each is looked up as a list comes to it: without {@code OFFSET} PostgreSQL reads them all beforehand.
-     */
-    private static final String IN_TEAM =
-            """
-            i.id = ANY (:teams) OR :manyTeams
-              AND EXISTS (SELECT 1 FROM hito_past.team_today t WHERE t.initiative = i.id AND t.person = :person OFFSET 0)
-            """;
+    /** The ids of all of them. */
+    public static final String ALL_SEEN = "SELECT i.id FROM initiative i WHERE " + seen("");
 
     /** Whether there is any initiative of which {@link #SEEN} holds: asked once, so that for whoever has none nothing is gone through. */
     public static final String SEES_ANY =
@@ -91,6 +84,19 @@ public class InitiativeAccess {
         this.people = people;
         this.seats = SingletonSupplier.of(() -> seats.stream().toList());
         this.moments = moments;
+    }
+
+    /**
+     * Few teams are named, many are looked up.
+     *
+     * @param apart keeps PostgreSQL from reading them all beforehand, for a list that ends early
+     */
+    private static String seen(String apart) {
+        return """
+                (:audit OR i.body = ANY (:bodies) OR i.advisory_body = ANY (:bodies) OR i.id = ANY (:teams) OR :manyTeams
+                  AND EXISTS (SELECT 1 FROM hito_past.team_today t WHERE t.initiative = i.id AND t.person = :person %s))
+                """
+                .formatted(apart);
     }
 
     public StatementSpec bind(StatementSpec statement) {

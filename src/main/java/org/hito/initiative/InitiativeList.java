@@ -216,10 +216,10 @@ public class InitiativeList {
 
     /** Ids of all initiatives of which the acting person sees more than the name. */
     public List<UUID> visible() {
-        return ReadOnce.read(new VisibleTo(people.current().id()), () -> access.bind(
-                        jdbc.sql("SELECT i.id FROM initiative i WHERE " + InitiativeAccess.SEEN))
-                .query(UUID.class)
-                .list());
+        return ReadOnce.read(
+                new VisibleTo(people.current().id()), () -> access.bind(jdbc.sql(InitiativeAccess.ALL_SEEN))
+                        .query(UUID.class)
+                        .list());
     }
 
     private record VisibleTo(UUID person) {}

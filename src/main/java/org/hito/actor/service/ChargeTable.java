@@ -62,8 +62,8 @@ class ChargeTable {
             """;
 
     /** Asked once of each initiative, and not of each charge. */
-    private static final String SEEN = "%s AND s.initiative IN (SELECT i.id FROM initiative i WHERE %s OFFSET 0)"
-            .formatted(InitiativeAccess.SEES_ANY, InitiativeAccess.SEEN);
+    private static final String SEEN =
+            "%s AND s.initiative IN (%s OFFSET 0)".formatted(InitiativeAccess.SEES_ANY, InitiativeAccess.ALL_SEEN);
 
     /** The acting person records what is paid there. */
     private static final String RECORDED =

@@ -109,8 +109,8 @@ public class ProjectAccess {
     static final String SEEN =
             """
             (:any AND (:all OR EXISTS (SELECT 1 FROM %s t WHERE t.initiative = p.initiative AND t.person = :person)
-              OR p.working_group IN (SELECT unnest(CAST((SELECT :groups) AS uuid[])))
-              OR p.id IN (SELECT unnest(CAST((SELECT :decided) AS uuid[])))
+              OR cardinality(:groups) > 0 AND p.working_group IN (SELECT unnest(CAST((SELECT :groups) AS uuid[])))
+              OR cardinality(:decided) > 0 AND p.id IN (SELECT unnest(CAST((SELECT :decided) AS uuid[])))
               OR (p.id IN (SELECT b.project FROM project_sheet b WHERE b.body = ANY (:bodies)) AND NOT EXISTS (
                 SELECT 1 FROM project_sheet b JOIN council_item i ON i.id = b.item
                 WHERE b.project = p.id AND b.body = ANY (:bodies) AND %s))))
