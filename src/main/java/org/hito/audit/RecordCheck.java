@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.TrailedRecords.Kind;
@@ -103,13 +104,9 @@ public class RecordCheck {
      */
     public List<Difference> named(Set<org.hito.audit.Stream> histories, Set<String> names, Set<String> ids) {
         List<Kind> asked = kinds().filter(it -> names.contains(it.name())).toList();
-        Predicate<Difference> meant =
-                it -> names.contains(it.kind()) && it.ids().values().stream().anyMatch(ids::contains);
         List<Difference> found = Objects.requireNonNull(
-                moment.execute(status -> differences(asked, histories, it -> it.named(ids)).stream()
-                        .filter(meant)
-                        .toList()));
-        remember(meant, found);
+                moment.execute(status -> differences(asked, histories, it -> it.named(ids), it -> it.only(ids))));
+        remember(it -> names.contains(it.kind()) && it.ids().values().stream().anyMatch(ids::contains), found);
         return found;
     }
 
@@ -128,7 +125,10 @@ public class RecordCheck {
 
     /** @param besides histories that are read although no row belongs to them */
     private List<Difference> differences(
-            List<Kind> kinds, Set<org.hito.audit.Stream> besides, Function<Rows, List<Row>> some) {
+            List<Kind> kinds,
+            Set<org.hito.audit.Stream> besides,
+            Function<Rows, List<Row>> some,
+            UnaryOperator<RecordPairs> meant) {
         Map<Kind, List<Row>> rows = new IdentityHashMap<>();
         kinds.forEach(it -> rows.put(it, some.apply(it.rows())));
         Set<String> streams = Stream.concat(
@@ -138,13 +138,17 @@ public class RecordCheck {
                 .collect(Collectors.toSet());
         List<Difference> found = new ArrayList<>();
         if (!streams.isEmpty()) {
-            compare(kinds, told.of(kinds, streams), it -> rows.getOrDefault(it, List.of()), found);
+            compare(
+                    kinds,
+                    told.of(kinds, streams).stream().map(meant).toList(),
+                    it -> rows.getOrDefault(it, List.of()),
+                    found);
         }
         return found;
     }
 
     private List<Difference> differences(List<Kind> kinds, String page) {
-        List<Difference> found = differences(kinds, Set.of(), it -> it.on(page));
+        List<Difference> found = differences(kinds, Set.of(), it -> it.on(page), it -> it);
         // one that no entry tells of may be another one with its words changed, which stands beside all others only
         boolean untold = found.stream().anyMatch(it -> it.seq() == 0);
         return (untold ? differences(kinds) : found)

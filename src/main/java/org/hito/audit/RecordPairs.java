@@ -17,6 +17,7 @@ import org.hito.audit.TrailedRecords.Reading;
 import org.hito.audit.TrailedRecords.Row;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Records of a kind beside their entries. */
 final class RecordPairs {
@@ -132,6 +133,12 @@ final class RecordPairs {
         pair(row.stream().name(), row.ids()).kept.add(new Side(values, 0, row.path()));
     }
 
+    /** Forgets what was told of all but these: nobody has read the rows of the others, so they would be missed. */
+    RecordPairs only(Set<String> ids) {
+        pairs.keySet().removeIf(key -> key.ids.stream().noneMatch(it -> it != null && ids.contains(it)));
+        return this;
+    }
+
     private Pair pair(String stream, Map<String, ? extends @Nullable Object> values) {
         List<@Nullable String> ids = new ArrayList<>();
         kind.ids().forEach(id -> ids.add(plain(values.get(id))));
@@ -194,13 +201,23 @@ final class RecordPairs {
     }
 
     private void differences(Key key, Side told, Side kept, Consumer<Difference> found) {
+        // looked for once something differs, and then once
+        SingletonSupplier<Optional<String>> page = SingletonSupplier.of(() ->
+                Optional.ofNullable(kept.path == null ? kind.missedOn(new Stream(key.stream), ids(key)) : kept.path));
         for (String field : kind.fields()) {
             String entered = told.value(field).plain;
             String stands = kept.value(field).plain;
             if (!Objects.equals(entered, stands) && known(field, told)) {
                 long seq = told.value(field).seq == 0 ? told.seq : told.value(field).seq;
-                String page = kept.path == null ? kind.missedOn(new Stream(key.stream), ids(key)) : kept.path;
-                found.accept(new Difference(kind.name(), ids(key), field, entered, stands, key.stream, seq, page));
+                found.accept(new Difference(
+                        kind.name(),
+                        ids(key),
+                        field,
+                        entered,
+                        stands,
+                        key.stream,
+                        seq,
+                        page.obtain().orElse(null)));
             }
         }
     }

@@ -72,11 +72,13 @@ public class RoundTable implements RoundsUnderWay {
     }
 
     Optional<Item> item(UUID id) {
-        return jdbc.sql("SELECT * FROM council_item WHERE id = ?")
+        return ReadOnce.read(new ItemOf(id), () -> jdbc.sql("SELECT * FROM council_item WHERE id = ?")
                 .param(id)
                 .query(ITEM)
-                .optional();
+                .optional());
     }
+
+    private record ItemOf(UUID id) {}
 
     Optional<Round> find(UUID id) {
         return read(ROUNDS + " WHERE r.id = ?", id);
