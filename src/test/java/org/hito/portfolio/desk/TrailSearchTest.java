@@ -184,7 +184,7 @@ class TrailSearchTest {
         List<Integer> entry = JsonPath.read(found, "$.items[?(@.event == 'identity.person-changed')].seq");
         String page = read(200, auditor, "/audit/streams/system/" + entry.get(0));
 
-        assertThat(page.substring(0, page.indexOf("Datos técnicos")))
+        assertThat(page)
                 .containsPattern("(?s)>Nombre</th>\\s*<td[^>]*><del>named</del>.*?<td[^>]*>Otro Nombre</td>")
                 .containsOnlyOnce(">Nombre</th>");
     }
