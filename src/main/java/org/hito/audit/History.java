@@ -36,7 +36,16 @@ public class History {
             FROM audit_entry e LEFT JOIN audit_value v USING (stream, seq)
             """;
 
-    private static final String SELECT = ENTRIES + " WHERE e.stream = :stream";
+    /**
+     * Each entry looks its own values up. A plan that PostgreSQL has kept from short histories would read all values of a long one for each
+     * entry of the page.
+     */
+    private static final String SELECT =
+            """
+            SELECT e.stream, e.seq, e.at, e.actor_kind, e.actor, e.event, e.leaf, e.hash, v.data FROM audit_entry e
+            LEFT JOIN LATERAL (SELECT its.data FROM audit_value its WHERE its.stream = e.stream AND its.seq = e.seq OFFSET 0) v ON true
+            WHERE e.stream = :stream""";
+
 
     /**
      * Of a kind or of a person few entries may lie among many others: from each event of the stream the first ones are found by their
