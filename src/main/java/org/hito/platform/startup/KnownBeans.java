@@ -42,7 +42,7 @@ class KnownBeans extends DefaultListableBeanFactory {
         return all;
     }
 
-    /** Spring asks this of every part for every type that it looks for, a million times, and finds out anew each time what the part is. */
+    /** Spring asks this of every part for every type that it looks for, and finds out anew each time what the part is. */
     @Override
     protected boolean isTypeMatch(String name, ResolvableType type, boolean mayMakeIt) {
         Supplier<Set<Class<?>>> known = ours.get(name);
