@@ -46,7 +46,6 @@ public class History {
             LEFT JOIN LATERAL (SELECT its.data FROM audit_value its WHERE its.stream = e.stream AND its.seq = e.seq OFFSET 0) v ON true
             WHERE e.stream = :stream""";
 
-
     /**
      * Of a kind or of a person few entries may lie among many others: from each event of the stream the first ones are found by their
      * index, and of these the first of all.

@@ -152,7 +152,7 @@ class PastVersionsTest {
             assertThat(page(anybody, "/versions?of=" + asked))
                     .contains(
                             "de la versión 1 a la 2",
-                            "Fila 1",
+                            "Fila\u00a01",
                             "cambió su contenido",
                             "Empresas comprometidas: &gt;= 5");
         }
