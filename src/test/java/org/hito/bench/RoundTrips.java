@@ -2,25 +2,33 @@ package org.hito.bench;
 
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
+import net.ttddyy.dsproxy.QueryInfo;
 import net.ttddyy.dsproxy.listener.MethodExecutionContext;
-import net.ttddyy.dsproxy.listener.MethodExecutionListener;
 import net.ttddyy.dsproxy.support.ProxyDataSourceBuilder;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
 
-/** Counts what goes to the database and waits for an answer: executed statements and batches, commits and rollbacks. */
+/** Lists what goes to the database and waits for an answer: executed statements and batches, commits and rollbacks. */
 @TestConfiguration(proxyBeanMethods = false)
 class RoundTrips {
 
-    private static final AtomicInteger COUNT = new AtomicInteger();
+    /** Clocks and jobs send theirs beside it, and nobody waits for these. */
+    private static final ThreadLocal<List<String>> SENT = new ThreadLocal<>();
 
-    static int of(Runnable work) {
-        int before = COUNT.get();
-        work.run();
-        return COUNT.get() - before;
+    static List<String> of(Runnable work) {
+        List<String> sent = new ArrayList<>();
+        SENT.set(sent);
+        try {
+            work.run();
+        } finally {
+            SENT.remove();
+        }
+        return sent;
     }
 
     @Bean
@@ -30,27 +38,28 @@ class RoundTrips {
             public Object postProcessAfterInitialization(Object bean, String name) {
                 return bean instanceof DataSource dataSource && !Proxy.isProxyClass(bean.getClass())
                         ? ProxyDataSourceBuilder.create(dataSource)
-                                .methodListener(new Counter())
+                                .beforeQuery((execution, queries) -> sent(queries.stream()
+                                        .map(QueryInfo::getQuery)
+                                        .distinct()
+                                        .collect(Collectors.joining("; "))))
+                                .beforeMethod(RoundTrips::ending)
                                 .build()
                         : bean;
             }
         };
     }
 
-    private static class Counter implements MethodExecutionListener {
-
-        @Override
-        public void beforeMethod(MethodExecutionContext context) {
-            String method = context.getMethod().getName();
-            boolean ends =
-                    context.getTarget() instanceof Connection && (method.equals("commit") || method.equals("rollback"));
-            boolean executes = method.startsWith("execute");
-            if (ends || executes) {
-                COUNT.incrementAndGet();
-            }
+    private static void ending(MethodExecutionContext call) {
+        String method = call.getMethod().getName();
+        if (call.getTarget() instanceof Connection && (method.equals("commit") || method.equals("rollback"))) {
+            sent(method);
         }
+    }
 
-        @Override
-        public void afterMethod(MethodExecutionContext context) {}
+    private static void sent(String statement) {
+        List<String> sent = SENT.get();
+        if (sent != null) {
+            sent.add(statement.replaceAll("\\s+", " "));
+        }
     }
 }

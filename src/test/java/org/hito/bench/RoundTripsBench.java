@@ -2,6 +2,7 @@ package org.hito.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.document.UploadDocument;
@@ -64,11 +65,11 @@ class RoundTripsBench {
                             "%PDF-1.4\n%%EOF\n".getBytes(java.nio.charset.StandardCharsets.US_ASCII))
                     .id()
                     .toString();
-            int first = trips(initiative, criticalActivities(document));
+            List<String> first = trips(initiative, criticalActivities(document));
             System.out.printf(
                     "round trips: complete %d, stock engine %d, ratio %.2f%n",
-                    first, STOCK_COMPLETE, first / (double) STOCK_COMPLETE);
-            assertThat(first).isLessThanOrEqualTo(COMPLETE);
+                    first.size(), STOCK_COMPLETE, first.size() / (double) STOCK_COMPLETE);
+            assertThat(first).hasSizeLessThanOrEqualTo(COMPLETE);
         });
     }
 
@@ -85,9 +86,9 @@ class RoundTripsBench {
             TaskView task =
                     tasks.page(initiative, MyTasks.Scope.BOTH, null, 1).items().get(0);
             ObjectNode ballot = json.createObjectNode().put("vote", "REJECT").put("grounds", "Faltan datos de costos.");
-            int trips = RoundTrips.of(() -> complete.execute(task.id(), ballot, null));
-            System.out.printf("round trips: ballot %d%n", trips);
-            assertThat(trips).isLessThanOrEqualTo(BALLOT);
+            List<String> trips = RoundTrips.of(() -> complete.execute(task.id(), ballot, null));
+            System.out.printf("round trips: ballot %d%n", trips.size());
+            assertThat(trips).hasSizeLessThanOrEqualTo(BALLOT);
         });
     }
 
@@ -96,7 +97,7 @@ class RoundTripsBench {
 
     private static final int BALLOT = 25;
 
-    private int trips(UUID initiative, ObjectNode data) {
+    private List<String> trips(UUID initiative, ObjectNode data) {
         TaskView task =
                 tasks.page(initiative, MyTasks.Scope.BOTH, null, 1).items().get(0);
         warm(task);
@@ -112,20 +113,20 @@ class RoundTripsBench {
     private ObjectNode criticalActivities(String document) {
         return (ObjectNode) json.valueToTree(Map.of(
                 "activities",
-                java.util.List.of(Map.of(
+                List.of(Map.of(
                         "activity", "Diseño",
                         "chainLink", "FINAL_GOODS",
                         "criticality", "HIGH",
                         "performance", "LOW",
                         "why", "Decide el margen")),
                 "participants",
-                java.util.List.of(Map.of("name", "Ana", "firm", "Firma", "position", "Gerente")),
+                List.of(Map.of("name", "Ana", "firm", "Firma", "position", "Gerente")),
                 "method",
                 "WORKSHOP",
                 "workedOn",
                 "2026-01-15",
                 "evidence",
-                java.util.List.of(document)));
+                List.of(document)));
     }
 
     private UUID initiative(String name) {

@@ -45,7 +45,7 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
 
     @Override
     public List<FieldError> check(TaskFacts task, VoteOnMilestoneForm form) {
-        return check(UUID.fromString(task.businessKey()), form);
+        return check(form);
     }
 
     @Override
@@ -81,13 +81,13 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
                 .rulingOut(path, refused);
     }
 
-    /** Grounds for all but a plain approval, and conditions for a conditional one, which nobody can meet in the past. */
-    public List<FieldError> check(UUID item, VoteOnMilestoneForm form) {
+    /**
+     * Grounds for all but a plain approval, and conditions for a conditional one, which nobody can meet in the past. A vote that the item
+     * does not admit never comes here: the ballot that is offered refuses it.
+     */
+    public List<FieldError> check(VoteOnMilestoneForm form) {
         CastBallot.Said said = form.said();
         List<FieldError> errors = new ArrayList<>();
-        if (!answers.of(item).contains(said.vote())) {
-            return List.of(FieldError.byRule("vote", "ruled-out"));
-        }
         if (said.vote().needsGrounds() && said.grounds() == null) {
             errors.add(FieldError.of("grounds", "required"));
         }

@@ -116,7 +116,7 @@ class BallotBox {
                 submission.accept(paper.schema(), data, paper.initial(), null).data();
         if (round.item().choice() == null) {
             VoteOnMilestoneForm ballot = json.treeToValue(accepted, VoteOnMilestoneForm.class);
-            refuse(paper, votes.check(round.item().id(), ballot));
+            refuse(paper, votes.check(ballot));
             castBallot.execute(round.id(), ballot.said());
         } else {
             ChooseAmongForm ballot = json.treeToValue(accepted, ChooseAmongForm.class);
