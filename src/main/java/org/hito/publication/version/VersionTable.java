@@ -24,9 +24,18 @@ class VersionTable {
     static final String NOT_FOUND = "problem.publication-not-found";
 
     private static final Rows<PageVersion> ROW = Rows.of(PageVersion.class);
+    private static final Rows<Standing> STANDING = Rows.of(Standing.class);
+
+    private static final String PUBLISHED =
+            """
+            SELECT %s FROM publication_version v JOIN initiative i ON i.id = v.initiative
+            WHERE v.status = 'PUBLISHED' ORDER BY i.name, i.id
+            """;
 
     private final JdbcClient jdbc;
     private final JsonMapper json;
+
+    private volatile List<PageVersion> lastRead = List.of();
 
     VersionTable(JdbcClient jdbc, JsonMapper json) {
         this.jdbc = jdbc;
@@ -49,18 +58,34 @@ class VersionTable {
                 .orElseThrow(() -> new NotFound(NOT_FOUND));
     }
 
-    /** All that are public now, by name of the initiative; those of initiatives that ended among them. */
+    /**
+     * All that are public now, by name of the initiative; those of initiatives that ended among them. Sums need every one, and a page never
+     * changes: they are read anew only when other ones are public.
+     */
     List<PageVersion> published() {
-        return ReadOnce.read(new Published(), () -> jdbc.sql(
-                        """
-                        SELECT v.* FROM publication_version v JOIN initiative i ON i.id = v.initiative
-                        WHERE v.status = 'PUBLISHED' ORDER BY i.name, i.id
-                        """)
-                .query(ROW)
-                .list());
+        return ReadOnce.read(new Published(), () -> {
+            List<PageVersion> known = lastRead;
+            List<Standing> now = jdbc.sql(PUBLISHED.formatted("v.id, v.ended_at"))
+                    .query(STANDING)
+                    .list();
+            if (!now.equals(known.stream().map(Standing::of).toList())) {
+                known = List.copyOf(
+                        jdbc.sql(PUBLISHED.formatted("v.*")).query(ROW).list());
+                lastRead = known;
+            }
+            return known;
+        });
     }
 
     private record Published() {}
+
+    /** All that can change of a version while it is public. */
+    private record Standing(UUID id, @Nullable Instant endedAt) {
+
+        static Standing of(PageVersion it) {
+            return new Standing(it.id(), it.endedAt());
+        }
+    }
 
     Optional<PageVersion> published(UUID initiative) {
         return jdbc.sql("SELECT * FROM publication_version WHERE initiative = ? AND status = 'PUBLISHED'")

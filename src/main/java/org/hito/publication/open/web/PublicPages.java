@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.Ids;
+import org.hito.platform.PageLimit;
 import org.hito.publication.open.OwnCommunity;
 import org.hito.publication.open.PublicCommunity;
 import org.hito.publication.version.PageVersion;
@@ -49,9 +50,13 @@ class PublicPages {
     }
 
     @GetMapping
-    String community(Model model, HttpServletResponse response) {
+    String community(@RequestParam(required = false) @Nullable String from, Model model, HttpServletResponse response) {
         cached(response);
-        model.addAttribute("community", community.now());
+        PublicCommunity all = community.now();
+        model.addAttribute("community", all);
+        model.addAttribute(
+                "sheet",
+                Sheet.of(all, Optional.ofNullable(from).flatMap(Ids::find).orElse(null), PageLimit.DEFAULT));
         return "publication/community";
     }
 

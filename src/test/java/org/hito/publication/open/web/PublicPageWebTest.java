@@ -88,8 +88,13 @@ class PublicPageWebTest {
                 .satisfies(it -> assertThat(it.getStatus()).isEqualTo(304))
                 .satisfies(it -> assertThat(it.getContentAsString()).isEmpty());
 
+        assertThat(anybody(200, "/public?from=" + stage.initiative()).getContentAsString())
+                .contains(open);
+
         api(200, post("/api" + versions + "/1/withdraw"), chair);
         anybody(404, open);
+        assertThat(anybody(200, "/public?from=" + stage.initiative()).getContentAsString())
+                .doesNotContain(open);
         assertThat(scene.trail(stage))
                 .containsSubsequence("publication.submitted", "publication.published", "publication.withdrawn");
     }
@@ -128,7 +133,8 @@ class PublicPageWebTest {
         assertThat(Sha256.hex(CanonicalJson.of(json.valueToTree(found.get(0).get("page")))))
                 .isEqualTo(found.get(0).get("digest"));
         assertThat(shape.faults(json.readTree(data))).isEmpty();
-        assertThat(anybody(200, "/public").getContentAsString()).contains("/public/initiatives/" + stage.initiative());
+        assertThat(anybody(200, "/public?from=" + stage.initiative()).getContentAsString())
+                .contains("/public/initiatives/" + stage.initiative());
     }
 
     @Test
@@ -152,6 +158,9 @@ class PublicPageWebTest {
     void an_initiative_that_was_closed_in_order_leaves_its_last_page() throws Exception {
         Stage stage = scene.registered();
         published(stage, TEXT);
+        assertThat(JsonPath.<List<String>>read(
+                        anybody(200, "/public/community.json").getContentAsString(), "$.initiatives[*].id"))
+                .contains(stage.initiative().toString());
 
         community.inTransaction(() -> {
             events.publishEvent(new InitiativeEndedInOrder(stage.initiative()));
