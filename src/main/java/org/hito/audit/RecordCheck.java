@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -20,9 +21,11 @@ import org.hito.audit.TrailedRecords.Kind;
 import org.hito.audit.TrailedRecords.Row;
 import org.hito.audit.TrailedRecords.Rows;
 import org.hito.audit.TrailedRecords.Share;
+import org.hito.audit.record.IdsOnPage;
 import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -41,19 +44,34 @@ public class RecordCheck {
     /** Of initiatives: the answers of each take some hundred kilobytes meanwhile. */
     private static final int HISTORIES_AT_A_TIME = 400;
 
+    /** Entries of a history that a page can wait for. */
+    private static final int READ_WHOLE = 2_000;
+
     private static final UUID FIRST = new UUID(0, 0);
     private static final UUID LAST = new UUID(-1, -1);
 
     private final SingletonSupplier<List<TrailedRecords>> records;
     private final ToldRecords told;
+    private final int readWhole;
     private final TransactionTemplate moment;
     private volatile List<Difference> last = List.of();
 
+    @Autowired
     RecordCheck(
             ObjectProvider<TrailedRecords> records,
             JdbcTemplate jdbc,
             JsonMapper json,
             PlatformTransactionManager transactions) {
+        this(records, jdbc, json, transactions, READ_WHOLE);
+    }
+
+    RecordCheck(
+            ObjectProvider<TrailedRecords> records,
+            JdbcTemplate jdbc,
+            JsonMapper json,
+            PlatformTransactionManager transactions,
+            int readWhole) {
+        this.readWhole = readWhole;
         this.records = SingletonSupplier.of(() -> records.stream().toList());
         this.told = new ToldRecords(jdbc, json);
         this.moment = new TransactionTemplate(transactions);
@@ -105,7 +123,7 @@ public class RecordCheck {
     public List<Difference> named(Set<org.hito.audit.Stream> histories, Set<String> names, Set<String> ids) {
         List<Kind> asked = kinds().filter(it -> names.contains(it.name())).toList();
         List<Difference> found = Objects.requireNonNull(
-                moment.execute(status -> differences(asked, histories, it -> it.named(ids), it -> it.only(ids))));
+                moment.execute(status -> differences(asked, histories, null, it -> it.named(ids), it -> it.only(ids))));
         remember(it -> names.contains(it.kind()) && it.ids().values().stream().anyMatch(ids::contains), found);
         return found;
     }
@@ -123,10 +141,14 @@ public class RecordCheck {
         }
     }
 
-    /** @param besides histories that are read although no row belongs to them */
+    /**
+     * @param besides histories that are read although no row belongs to them
+     * @param page whose records alone matter, or null where all entries of the histories are read
+     */
     private List<Difference> differences(
             List<Kind> kinds,
             Set<org.hito.audit.Stream> besides,
+            @Nullable String page,
             Function<Rows, List<Row>> some,
             UnaryOperator<RecordPairs> meant) {
         Map<Kind, List<Row>> rows = new IdentityHashMap<>();
@@ -138,17 +160,20 @@ public class RecordCheck {
                 .collect(Collectors.toSet());
         List<Difference> found = new ArrayList<>();
         if (!streams.isEmpty()) {
-            compare(
-                    kinds,
-                    told.of(kinds, streams).stream().map(meant).toList(),
-                    it -> rows.getOrDefault(it, List.of()),
-                    found);
+            List<RecordPairs> pairs = Optional.ofNullable(page)
+                    .flatMap(it -> IdsOnPage.of(it, rows))
+                    .map(ids -> told.about(kinds, streams, ids, readWhole))
+                    .orElseGet(() -> told.of(kinds, streams));
+            compare(kinds, pairs.stream().map(meant).toList(), it -> rows.getOrDefault(it, List.of()), found);
         }
         return found;
     }
 
     private List<Difference> differences(List<Kind> kinds, String page) {
-        List<Difference> found = differences(kinds, Set.of(), it -> it.on(page), it -> it);
+        // whoever changes a record may hide its entry from the search: what is known to differ is cleared by whole
+        // histories alone
+        boolean whole = PastMoment.read() != null || last.stream().anyMatch(it -> page.equals(it.path()));
+        List<Difference> found = differences(kinds, Set.of(), whole ? null : page, it -> it.on(page), it -> it);
         // one that no entry tells of may be another one with its words changed, which stands beside all others only
         boolean untold = found.stream().anyMatch(it -> it.seq() == 0);
         return (untold ? differences(kinds) : found)

@@ -103,7 +103,7 @@ final class RecordPairs {
                 values.put(field, Value.entered(author, seq, place(field), kind.reading(), event));
                 continue;
             }
-            Value value = entered(field, seq, event, data);
+            Value value = entered(stream, field, seq, event, data);
             if (value != null && TrailedRecords.UNTOLD.equals(value.plain)) {
                 values.remove(field);
             } else if (value != null) {
@@ -114,11 +114,12 @@ final class RecordPairs {
     }
 
     /** Null where the entry says nothing of the field. */
-    private @Nullable Value entered(String field, long seq, String event, Map<String, @Nullable Object> data) {
+    private @Nullable Value entered(
+            String stream, String field, long seq, String event, Map<String, @Nullable Object> data) {
         if (field.equals(TrailedRecords.STATUS)) {
             return Value.entered(event, seq, place(field), kind.reading(), event);
         }
-        String called = kind.reading().called(field, event, data);
+        String called = kind.reading().called(stream, field, event, data);
         if (data.containsKey(called)) {
             String at = called.equals(field) ? place(field) : "data/" + called;
             return Value.entered(data.get(called), seq, at, kind.reading(), event);

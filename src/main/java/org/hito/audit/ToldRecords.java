@@ -18,6 +18,17 @@ import tools.jackson.databind.json.JsonMapper;
 final class ToldRecords {
 
     private static final int ROWS_AT_A_TIME = 1_000;
+
+    private static final String ABOUT =
+            """
+            AND (e.stream, e.seq) IN (
+              SELECT w.stream, w.seq FROM (SELECT * FROM audit_word WHERE stream || '' = ANY (?) AND about && ?::text[] OFFSET 0) w
+              UNION ALL SELECT n.stream, n.seq FROM unnest(?::text[]) AS told (event), unnest(?::text[]) AS asked (stream)
+                LEFT JOIN audit_word_until u ON u.stream = asked.stream AND u.seq > %d
+                CROSS JOIN LATERAL (SELECT stream, seq FROM audit_entry
+                  WHERE stream = asked.stream AND event = told.event AND seq > coalesce(u.seq, 0) OFFSET 0) n)
+            """;
+
     private static final TypeReference<Map<String, @Nullable Object>> ANY = new TypeReference<>() {};
 
     private final JdbcTemplate jdbc;
@@ -42,6 +53,32 @@ final class ToldRecords {
 
     /** Of several kinds at once, in their order. */
     List<RecordPairs> of(List<Kind> kinds, @Nullable Collection<String> streams) {
+        return streams == null
+                ? read(kinds, "", new String[][] {events(kinds)})
+                : read(kinds, "AND e.stream = ANY (?)", events(kinds), streams.toArray(String[]::new));
+    }
+
+    /**
+     * The same for a page, which shows a few records of a history that may tell of a hundred thousand: of long ones only the entries are
+     * read that name one of these ids, as the search finds them, and those that the search has not taken up yet.
+     *
+     * @param whole up to so many entries a history is read whole, whatever the search says of it
+     */
+    List<RecordPairs> about(List<Kind> kinds, Collection<String> streams, Set<String> ids, int whole) {
+        String[] all = streams.toArray(String[]::new);
+        String[] events = events(kinds);
+        boolean anyLong = Boolean.TRUE.equals(jdbc.queryForObject(
+                "SELECT EXISTS (SELECT 1 FROM audit_word_until WHERE stream = ANY (?) AND seq > ?)",
+                Boolean.class,
+                all,
+                whole));
+        return anyLong
+                ? read(kinds, ABOUT.formatted(whole), events, all, ids.toArray(String[]::new), events, all)
+                : of(kinds, streams);
+    }
+
+    /** @param values the events, then what the condition asks for */
+    private List<RecordPairs> read(List<Kind> kinds, String condition, String[]... values) {
         List<RecordPairs> all = kinds.stream().map(RecordPairs::new).toList();
         Set<String> withFiles = kinds.stream()
                 .filter(it -> it.fields().contains(TrailedRecords.EVIDENCE))
@@ -52,7 +89,7 @@ final class ToldRecords {
                 SELECT e.stream, e.seq, e.event, e.actor, e.leaf, v.data FROM audit_entry e JOIN audit_value v USING (stream, seq)
                 WHERE e.event = ANY (?) %s ORDER BY e.stream, e.seq
                 """
-                        .formatted(streams == null ? "" : "AND e.stream = ANY (?)"),
+                        .formatted(condition),
                 row -> {
                     String event = row.getString("event");
                     Map<String, @Nullable Object> data =
@@ -64,9 +101,7 @@ final class ToldRecords {
                         }
                     }
                 },
-                streams == null
-                        ? new Object[] {events(kinds)}
-                        : new Object[] {events(kinds), streams.toArray(String[]::new)});
+                (Object[]) values);
         return all;
     }
 

@@ -172,6 +172,11 @@ public interface TrailedRecords {
             return field;
         }
 
+        /** The same where that depends on other entries of its history. */
+        default String called(String stream, String field, String event, Map<String, @Nullable Object> data) {
+            return called(field, event, data);
+        }
+
         /** As it was entered, under a name that means something else in records. */
         static Reading named(String name) {
             return new Reading() {

@@ -1,5 +1,6 @@
 package org.hito.actor.enrolment;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -22,7 +23,7 @@ final class FirmsThatStay implements Reading {
 
     private final JdbcClient jdbc;
     private final Survivors survivors;
-    private @Nullable Set<String> leftOut;
+    private final Map<String, Set<String>> leftOut = new HashMap<>();
 
     FirmsThatStay(JdbcClient jdbc) {
         this.jdbc = jdbc;
@@ -38,14 +39,13 @@ final class FirmsThatStay implements Reading {
 
     /** Nothing is told of those that went with their firm. */
     @Override
-    public String called(String field, String event, Map<String, @Nullable Object> data) {
-        if (leftOut == null) {
-            leftOut = leftOut();
-        }
-        return leftOut.contains(String.valueOf(data.get("enrolment"))) ? "" : field;
+    public String called(String stream, String field, String event, Map<String, @Nullable Object> data) {
+        return leftOut.computeIfAbsent(stream, this::leftOut).contains(String.valueOf(data.get("enrolment")))
+                ? ""
+                : field;
     }
 
-    private Set<String> leftOut() {
+    private Set<String> leftOut(String stream) {
         Set<String> gone = new HashSet<>();
         jdbc.sql(
                         """
@@ -54,8 +54,9 @@ final class FirmsThatStay implements Reading {
                         FROM audit_entry l JOIN audit_value v USING (stream, seq)
                           JOIN audit_entry e ON e.stream = l.stream AND e.seq < l.seq AND (e.event LIKE 'actor.firm-%' OR e.event LIKE 'actor.enrolment-%')
                           JOIN audit_value w ON w.stream = e.stream AND w.seq = e.seq
-                        WHERE l.event = 'actor.left-out'
+                        WHERE l.stream = ? AND l.event = 'actor.left-out'
                         """)
+                .param(stream)
                 .query(row -> {
                     if (Objects.equals(
                             survivors.of("", row.getString("firm")), survivors.of("", row.getString("gone")))) {

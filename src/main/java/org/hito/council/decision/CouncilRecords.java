@@ -320,7 +320,7 @@ class CouncilRecords implements TrailedRecords {
                         "body",
                         """
                         SELECT i.id AS item, i.title, i.papers AS "papers:json", %s i.initiative, i.body FROM council_item i
-                        WHERE NOT EXISTS (SELECT 1 FROM council_round r WHERE r.item = i.id)
+                        WHERE i.id IN (SELECT id FROM council_item its WHERE NOT EXISTS (SELECT 1 FROM council_round r WHERE r.item = its.id))
                         """
                                 .formatted(AS_ASKED)),
                 new Kind(

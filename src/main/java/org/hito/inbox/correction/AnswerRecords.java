@@ -70,9 +70,10 @@ class AnswerRecords implements TrailedRecords {
                                 new Answers(
                                         """
                                         SELECT * FROM (SELECT initiative, task, form, grounds, data, author AS actor, at AS "submittedAt",
-                                            lag(data) OVER (PARTITION BY task ORDER BY at, id) AS before
+                                            lag(data) OVER (PARTITION BY initiative, task ORDER BY at, id) AS before
                                           FROM inbox_entry e
-                                          WHERE EXISTS (SELECT 1 FROM inbox_entry c WHERE c.task = e.task AND c.grounds IS NOT NULL)) versions
+                                          WHERE EXISTS (SELECT 1 FROM inbox_entry c
+                                          WHERE c.business_key = e.business_key AND c.task = e.task AND c.grounds IS NOT NULL)) versions
                                         WHERE grounds IS NOT NULL
                                         """),
                                 AnswerRecords::read)
