@@ -14,17 +14,18 @@ import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
 
 /** Sessions that the acting person sees, the latest planned one first, by key. */
 @Component
 public class SessionList {
 
-    private static final String VISIBLE =
+    /** The acting person sees {@code council_session s}; {@link #bind} gives it what it asks for. */
+    public static final String SEEN =
             """
-            SELECT s.id FROM council_session s
-            WHERE (:everything OR s.body = ANY (:bodies) OR s.secretary = :person
-                OR EXISTS (SELECT 1 FROM council_session_seat t WHERE t.session = s.id AND :person IN (t.holder, t.substitute)))
+            (:everything OR s.body = ANY (:bodies) OR s.secretary = :person
+              OR EXISTS (SELECT 1 FROM council_session_seat t WHERE t.session = s.id AND :person IN (t.holder, t.substitute)))
             """;
 
     private final JdbcClient jdbc;
@@ -46,15 +47,11 @@ public class SessionList {
 
     public PageOf<Session> page(Filter filter, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
-        PersonView person = people.current();
-        var query = jdbc.sql(VISIBLE
+        var query = bind(jdbc.sql("SELECT s.id FROM council_session s WHERE " + SEEN
                         + (filter.body() == null ? "" : " AND s.body = :body")
                         + (filter.status() == null ? "" : " AND s.status = :status")
                         + (cursor == null ? "" : " AND (s.planned, s.id) < (:planned, :id)")
-                        + " ORDER BY s.planned DESC, s.id DESC LIMIT :rows")
-                .param("everything", person.has(Role.AUDITOR))
-                .param("bodies", bodiesOf(person).toArray(UUID[]::new))
-                .param("person", person.id())
+                        + " ORDER BY s.planned DESC, s.id DESC LIMIT :rows"))
                 .param("rows", limit + 1);
         query = filter.body() == null ? query : query.param("body", filter.body());
         query = filter.status() == null
@@ -65,6 +62,14 @@ public class SessionList {
         }
         List<UUID> ids = query.query(UUID.class).list();
         return PageOf.cut(table.all(ids), limit, it -> Cursor.of(it.planned(), it.id()));
+    }
+
+    public StatementSpec bind(StatementSpec statement) {
+        PersonView person = people.current();
+        return statement
+                .param("everything", person.has(Role.AUDITOR))
+                .param("bodies", bodiesOf(person).toArray(UUID[]::new))
+                .param("person", person.id());
     }
 
     private Set<UUID> bodiesOf(PersonView person) {

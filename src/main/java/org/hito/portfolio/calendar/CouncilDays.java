@@ -1,50 +1,64 @@
 package org.hito.portfolio.calendar;
 
-import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.UUID;
-import org.hito.platform.CurrentActor;
+import java.util.stream.Stream;
+import org.hito.council.session.SessionList;
+import org.hito.initiative.Team;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Rows;
+import org.hito.portfolio.calendar.Dated.Kind;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * When and where the bodies meet that decide about the initiatives of the acting person. Who waits for a council knows its day;
- * the session itself, with its agenda and papers, is seen by fewer.
+ * Sessions that the acting person sees, and when and where the bodies meet that decide about that person's initiatives. Who waits for a
+ * council knows its day; the session itself, with its agenda and papers, is seen by fewer.
  */
 @Component
 class CouncilDays {
 
-    /** @param minutes how long it is planned to last */
-    record Meeting(UUID id, UUID body, Instant planned, int minutes, String place, boolean over) {
+    private static final String DAYS =
+            """
+            SELECT *, %2$s AS seen FROM (
+              SELECT s.id, s.body, s.secretary, s.planned, s.minutes, b.name || ', ' || s.place AS title, s.ended IS NOT NULL AS over,
+                row_number() OVER (PARTITION BY span.first ORDER BY s.planned, b.name || ', ' || s.place COLLATE "C", s.id) AS number
+              FROM council_session s JOIN council_body b ON b.id = s.body JOIN %1$s ON s.planned >= span.begins AND s.planned < span.ends
+              WHERE s.planned >= (:begins::timestamptz[])[1] AND s.status <> 'CANCELLED' AND (%2$s OR s.body = ANY (ARRAY(
+                SELECT DISTINCT i.body FROM initiative i JOIN %3$s t ON t.initiative = i.id AND t.person = :person WHERE i.status <> 'CLOSED')))) s
+            WHERE number <= :most
+            """
+                    .formatted(DaysAsked.SPANS, SessionList.SEEN, Team.TODAY);
 
-        Instant until() {
-            return planned.plus(Duration.ofMinutes(minutes));
-        }
-    }
+    /** @param minutes how long it is planned to last */
+    record Meeting(UUID id, UUID body, Instant planned, int minutes, String title, boolean over, boolean seen) {}
 
     private final JdbcClient jdbc;
-    private final CurrentActor currentActor;
+    private final SessionList sessions;
+    private final CommunityCalendar calendar;
 
-    CouncilDays(JdbcClient jdbc, CurrentActor currentActor) {
+    CouncilDays(JdbcClient jdbc, SessionList sessions, CommunityCalendar calendar) {
         this.jdbc = jdbc;
-        this.currentActor = currentActor;
+        this.sessions = sessions;
+        this.calendar = calendar;
     }
 
-    List<Meeting> since(Instant from) {
-        return jdbc.sql(
-                        """
-                        SELECT s.id, s.body, s.planned, s.minutes, s.place, s.ended IS NOT NULL AS over FROM council_session s
-                        WHERE s.planned >= :from AND s.status <> 'CANCELLED' AND EXISTS (SELECT 1 FROM initiative i
-                          JOIN hito_past.team_today t ON t.initiative = i.id AND t.person = :person
-                          WHERE i.body = s.body AND i.status <> 'CLOSED')
-                        ORDER BY s.planned, s.id
-                        """)
-                .param("from", Timestamp.from(from))
-                .param("person", currentActor.person())
-                .query(Rows.of(Meeting.class))
-                .list();
+    Stream<Dated> of(DaysAsked days) {
+        return days.bind(sessions.bind(jdbc.sql(DAYS)), calendar).query(Rows.of(Meeting.class)).list().stream()
+                .map(this::dated);
+    }
+
+    /** One that is not seen leads to its body. */
+    private Dated dated(Meeting it) {
+        return new Dated(
+                Kind.SESSION,
+                it.id().toString(),
+                calendar.dayOf(it.planned()),
+                it.planned(),
+                it.planned().plus(Duration.ofMinutes(it.minutes())),
+                it.title(),
+                it.seen() ? "/sessions/" + it.id() : "/bodies/" + it.body(),
+                it.over());
     }
 }

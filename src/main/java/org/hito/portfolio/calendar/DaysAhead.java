@@ -1,27 +1,16 @@
 package org.hito.portfolio.calendar;
 
-import static java.util.stream.Collectors.toMap;
-import static java.util.stream.Collectors.toSet;
-
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.council.body.Bodies;
-import org.hito.council.body.Body;
 import org.hito.council.condition.ConditionList;
-import org.hito.council.session.Session;
-import org.hito.council.session.SessionList;
-import org.hito.council.session.SessionStatus;
 import org.hito.inbox.MyTasks;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Cursor;
-import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.portfolio.calendar.Dated.Kind;
 import org.springframework.context.MessageSource;
@@ -41,37 +30,31 @@ public class DaysAhead {
 
     private final MilestoneDays milestones;
     private final QuestionDays questions;
-    private final SessionList sessions;
     private final CouncilDays councils;
     private final ConditionList conditions;
     private final PaymentDays payments;
     private final EncounterDays encounters;
     private final MyTasks tasks;
-    private final Bodies bodies;
     private final CommunityCalendar calendar;
     private final MessageSource messages;
 
     DaysAhead(
             MilestoneDays milestones,
             QuestionDays questions,
-            SessionList sessions,
             CouncilDays councils,
             ConditionList conditions,
             PaymentDays payments,
             EncounterDays encounters,
             MyTasks tasks,
-            Bodies bodies,
             CommunityCalendar calendar,
             MessageSource messages) {
         this.milestones = milestones;
         this.questions = questions;
-        this.sessions = sessions;
         this.councils = councils;
         this.conditions = conditions;
         this.payments = payments;
         this.encounters = encounters;
         this.tasks = tasks;
-        this.bodies = bodies;
         this.calendar = calendar;
         this.messages = messages;
     }
@@ -102,7 +85,7 @@ public class DaysAhead {
         return Stream.of(
                         milestones.of(days),
                         questions.votes(days),
-                        sessions(from),
+                        councils.of(days),
                         conditions(days),
                         questions.reviews(days),
                         payments.of(days),
@@ -115,48 +98,6 @@ public class DaysAhead {
                         .thenComparing(Dated::kind)
                         .thenComparing(Dated::title))
                 .toList();
-    }
-
-    /** The newest come first, so that those before the first day need not be read. */
-    private Stream<Dated> sessions(LocalDate from) {
-        Map<UUID, String> names = bodies.all().stream().collect(toMap(Body::id, Body::name));
-        List<Dated> seen = PageOf.all(
-                        after -> sessions.page(new SessionList.Filter(null, null), after, PageLimit.DEFAULT))
-                .takeWhile(it -> !calendar.dayOf(it.planned()).isBefore(from))
-                .filter(it -> it.status() != SessionStatus.CANCELLED)
-                .map(it -> session(it, names))
-                .toList();
-        Set<String> told = seen.stream().map(Dated::id).collect(toSet());
-        return Stream.concat(
-                seen.stream(),
-                councils.since(calendar.startOf(from)).stream()
-                        .filter(it -> !told.contains(it.id().toString()))
-                        .map(it -> meeting(it, names)));
-    }
-
-    /** It leads to its body: the session is not there for whoever only waits for what is decided. */
-    private Dated meeting(CouncilDays.Meeting it, Map<UUID, String> bodies) {
-        return new Dated(
-                Kind.SESSION,
-                it.id().toString(),
-                calendar.dayOf(it.planned()),
-                it.planned(),
-                it.until(),
-                bodies.get(it.body()) + ", " + it.place(),
-                "/bodies/" + it.body(),
-                it.over());
-    }
-
-    private Dated session(Session it, Map<UUID, String> bodies) {
-        return new Dated(
-                Kind.SESSION,
-                it.id().toString(),
-                calendar.dayOf(it.planned()),
-                it.planned(),
-                it.until(),
-                bodies.get(it.body()) + ", " + it.place(),
-                "/sessions/" + it.id(),
-                it.ended() != null);
     }
 
     private Stream<Dated> conditions(DaysAsked days) {
