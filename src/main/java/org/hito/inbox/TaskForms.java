@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -63,6 +65,29 @@ public class TaskForms {
                     data.deepCopy().put(field, chosen.value()),
                     topic.choosing(chosen.value()),
                     known);
+        }
+
+        /** The same form with no more than the first options of a choice of several, and with help that says so. */
+        public Handed offeringFirst(String field, int most, String help) {
+            List<FormOption> first = schema.field(field).orElseThrow().options().stream()
+                    .limit(most)
+                    .toList();
+            Set<String> values = first.stream().map(FormOption::value).collect(Collectors.toSet());
+            return new Handed(
+                    form,
+                    schema.withChoice(field, first).helping(field, help),
+                    among(initial, field, values),
+                    among(data, field, values),
+                    topic,
+                    known);
+        }
+
+        private static ObjectNode among(ObjectNode answers, String field, Set<String> values) {
+            ObjectNode fewer = answers.deepCopy();
+            if (fewer.get(field) instanceof ArrayNode chosen) {
+                chosen.removeIf(it -> !values.contains(it.asString()));
+            }
+            return fewer;
         }
 
         /** The same form, beginning with what is known already and nothing else. */

@@ -12,6 +12,7 @@ import org.hito.council.choice.Tie;
 import org.hito.council.item.Item;
 import org.hito.council.item.Paper;
 import org.hito.initiative.Initiatives;
+import org.hito.platform.Rows;
 import org.hito.platform.StateMoved;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -30,14 +31,14 @@ public class AgendaItems {
     /** Most items are decided: it begins with those that nobody has voted on yet, and those whose vote goes on or was held. */
     private static final String WAITING =
             """
-            SELECT i.* FROM council_item i
+            SELECT %s FROM council_item i
             LEFT JOIN LATERAL (SELECT status, resumed_at, in_session FROM council_round WHERE item = i.id
               ORDER BY number DESC LIMIT 1) r ON true
             LEFT JOIN initiative n ON n.id = i.initiative
             WHERE i.body = :body AND i.id IN (SELECT item FROM council_round WHERE status = 'OPEN'
-                UNION ALL SELECT item FROM council_round WHERE status = 'HELD'
+                UNION ALL SELECT item FROM council_round WHERE status = 'HELD' AND resumed_at IS NULL
                 UNION ALL SELECT its.id FROM council_item its LEFT JOIN council_round any_round ON any_round.item = its.id
-                  WHERE its.body = :body AND any_round.item IS NULL)
+                  WHERE any_round.item IS NULL)
               AND NOT EXISTS (SELECT 1 FROM council_session_point p WHERE p.item = i.id AND p.status IN ('WAITING', 'OPEN'))
               AND (n.id IS NULL OR n.status IN ('REGISTERED', 'IN_CREATION', 'OPERATING'))
               AND i.hearing IS DISTINCT FROM 'DONE'
@@ -87,16 +88,27 @@ public class AgendaItems {
     /** Items that a body has before it and that stand on no agenda, oldest first. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<Item> waiting(UUID body) {
-        return jdbc.sql(WAITING + OLDEST_FIRST)
+        return jdbc.sql(WAITING.formatted("i.*") + OLDEST_FIRST)
                 .param("body", body)
                 .query(RoundTable.ITEM)
+                .list();
+    }
+
+    public record Titled(UUID id, String title) {}
+
+    /** The same to choose from. */
+    @Transactional(propagation = Propagation.SUPPORTS)
+    public List<Titled> titles(UUID body) {
+        return jdbc.sql(WAITING.formatted("i.id, i.title") + OLDEST_FIRST)
+                .param("body", body)
+                .query(Rows.of(Titled.class))
                 .list();
     }
 
     /** Those of them that are about one of these initiatives. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<Item> waiting(UUID body, Collection<UUID> about) {
-        return jdbc.sql(WAITING + " AND i.initiative = ANY (:initiatives)" + OLDEST_FIRST)
+        return jdbc.sql(WAITING.formatted("i.*") + " AND i.initiative = ANY (:initiatives)" + OLDEST_FIRST)
                 .param("body", body)
                 .param("initiatives", about.toArray(UUID[]::new))
                 .query(RoundTable.ITEM)

@@ -20,7 +20,7 @@ import org.hito.council.agenda.UsualAgendas;
 import org.hito.council.agenda.UsualAgendas.UsualAgenda;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
-import org.hito.council.item.Item;
+import org.hito.council.round.AgendaItems.Titled;
 import org.hito.council.session.ConveneSession;
 import org.hito.council.session.SessionAccess;
 import org.hito.form.FieldError;
@@ -51,6 +51,10 @@ public class ConveneSessionStart implements StartForm {
 
     private static final String FORM = "convene-session";
     private static final String MORNING = "09:00";
+    private static final String ITEMS = "items";
+
+    /** Ours: more than any session takes up. */
+    private static final int ON_PAGE = 100;
 
     private final StartForms forms;
     private final ConveneSession convene;
@@ -112,8 +116,8 @@ public class ConveneSessionStart implements StartForm {
                 .filter(it -> wanted == null || it.id().equals(wanted))
                 .findFirst()
                 .orElseThrow(() -> new NotAllowed("problem.not-convening"));
-        ProposeForAgenda.Standing agenda = propose.standing(body.id());
-        List<Item> waiting = agenda.waiting();
+        ProposeForAgenda.Titles agenda = propose.titles(body.id());
+        List<Titled> waiting = agenda.waiting();
         List<PersonView> secretaries = secretaries(body);
         ObjectNode data = json.createObjectNode()
                 .put("body", body.id().toString())
@@ -124,7 +128,7 @@ public class ConveneSessionStart implements StartForm {
         List<LastMinutes.Draft> minutes = lastMinutes.of(body.id());
         List<String> proposed = Stream.concat(
                         minutes.stream().filter(LastMinutes.Draft::shared).map(LastMinutes.Draft::minutes),
-                        waiting.stream().map(Item::id))
+                        waiting.stream().map(Titled::id))
                 .map(UUID::toString)
                 .toList();
         if (!proposed.isEmpty()) {
@@ -167,7 +171,7 @@ public class ConveneSessionStart implements StartForm {
     }
 
     /** What the body has on each agenda, except what still waits from the last one. */
-    private static void propose(UsualAgenda agenda, List<Item> waiting, ObjectNode data) {
+    private static void propose(UsualAgenda agenda, List<Titled> waiting, ObjectNode data) {
         ArrayNode others = data.putArray("others");
         agenda.points().forEach(point -> Optional.of(point)
                 .filter(it -> waiting.stream()
@@ -192,7 +196,7 @@ public class ConveneSessionStart implements StartForm {
         return new FormOption(draft.minutes().toString(), draft.title());
     }
 
-    private String said(Item item, ProposeForAgenda.Standing agenda) {
+    private String said(Titled item, ProposeForAgenda.Titles agenda) {
         Proposal proposal = agenda.proposed().get(item.id());
         return proposal == null
                 ? item.title()
@@ -217,6 +221,22 @@ public class ConveneSessionStart implements StartForm {
     /** The form as it is handed out to the acting person. @param about the body, or one of its agendas by name */
     public TaskForms.Handed handed(@Nullable UUID about) {
         return forms.handed(FORM, about);
+    }
+
+    /** The same for a page, which offers the oldest of what waits and says how many others there are. */
+    public TaskForms.Handed onPage(UUID about) {
+        TaskForms.Handed handed = handed(about);
+        int waiting =
+                handed.schema().field(ITEMS).map(it -> it.options().size()).orElse(0);
+        return waiting <= ON_PAGE
+                ? handed
+                : handed.offeringFirst(
+                        ITEMS,
+                        ON_PAGE,
+                        texts.getMessage(
+                                "council.session.more-waiting",
+                                new Object[] {ON_PAGE, waiting},
+                                LocaleContextHolder.getLocale()));
     }
 
     /** What a client sent, which may hold the data of the form and nothing else. */

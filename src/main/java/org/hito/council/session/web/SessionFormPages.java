@@ -74,20 +74,20 @@ class SessionFormPages {
     @GetMapping("/bodies/{id}/sessions/new")
     String convene(@PathVariable String id, Model model) {
         UUID body = Ids.of(id);
-        return page.blank(around(body, null, model), convene.handed(body), model);
+        return page.blank(around(body, null, model), convene.onPage(body), model);
     }
 
     /** The same with the points of another agenda of the body. */
     @GetMapping("/bodies/{id}/sessions/new/{agenda}")
     String convene(@PathVariable String id, @PathVariable String agenda, Model model) {
         NamedAgenda chosen = agendas.get(id, agenda);
-        return page.blank(around(chosen.body(), chosen.id(), model), convene.handed(chosen.id()), model);
+        return page.blank(around(chosen.body(), chosen.id(), model), convene.onPage(chosen.id()), model);
     }
 
     @PostMapping({"/bodies/{id}/sessions/new/fields", "/bodies/{id}/sessions/new/{agenda}/fields"})
     String fields(@PathVariable String id, @RequestParam MultiValueMap<String, String> params, Model model) {
         UUID body = Ids.of(id);
-        return page.fields(around(body, null, model), convene.handed(body), params, model);
+        return page.fields(around(body, null, model), convene.onPage(body), params, model);
     }
 
     @PostMapping("/bodies/{id}/agendas/{agenda}/remove")
@@ -100,7 +100,7 @@ class SessionFormPages {
     @PostMapping("/bodies/{id}/sessions/new")
     String convene(@PathVariable String id, NativeWebRequest request, Model model, RedirectAttributes flash) {
         UUID body = Ids.of(id);
-        return sent(around(body, null, model), convene.handed(body), request, model, flash);
+        return sent(around(body, null, model), convene.onPage(body), request, model, flash);
     }
 
     @PostMapping("/bodies/{id}/sessions/new/{agenda}")
@@ -111,7 +111,7 @@ class SessionFormPages {
             Model model,
             RedirectAttributes flash) {
         NamedAgenda chosen = agendas.get(id, agenda);
-        return sent(around(chosen.body(), chosen.id(), model), convene.handed(chosen.id()), request, model, flash);
+        return sent(around(chosen.body(), chosen.id(), model), convene.onPage(chosen.id()), request, model, flash);
     }
 
     private String sent(Around around, Handed handed, NativeWebRequest request, Model model, RedirectAttributes flash) {
