@@ -4,11 +4,16 @@ import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** What somebody types into a search box, as patterns for texts that are kept in lower case and without accents. */
 public final class SearchWords {
 
     private static final int LONGEST = 100;
+    private static final int ASCII = 128;
+    private static final Pattern TRIGRAM = Pattern.compile("[\\p{L}\\p{N}]{3}");
+    private static final Pattern ACCENT = Pattern.compile("\\p{M}");
 
     private SearchWords() {}
 
@@ -32,6 +37,14 @@ public final class SearchWords {
                 .orElse("%");
     }
 
+    /**
+     * The column as a statement holds it against that one of {@link #patterns}. An index of trigrams knows nothing of fewer than three
+     * letters, and a plan that was kept from longer words would read all of it for them.
+     */
+    public static String against(String column, String pattern) {
+        return TRIGRAM.matcher(pattern).find() ? column : "(" + column + " || '')";
+    }
+
     /** In lower case, without accents. */
     public static String plain(String typed) {
         return whole(typed.length() > LONGEST ? typed.substring(0, LONGEST) : typed);
@@ -39,10 +52,22 @@ public final class SearchWords {
 
     /** The same of a text that is longer than what people type. */
     public static String whole(String text) {
-        return Normalizer.normalize(text, Normalizer.Form.NFD)
-                .replaceAll("\\p{M}", "")
+        return ACCENT.matcher(Normalizer.normalize(text, Normalizer.Form.NFD))
+                .replaceAll("")
                 .toLowerCase(Locale.ROOT)
                 .strip();
+    }
+
+    /**
+     * A regular expression, without case, that every text meets which {@link #plainSql} finds the longest word in, and few others do. Taking
+     * accents off takes four times as long, so it is asked first; any sign beyond ASCII may be a letter with its accent.
+     */
+    public static String perhaps(String typed) {
+        return longest(typed)
+                .chars()
+                .mapToObj(it ->
+                        it < ASCII && Character.isLetterOrDigit(it) ? "[" + (char) it + "\\u0080-\\U0010FFFF]+" : ".*")
+                .collect(Collectors.joining());
     }
 
     /** The same of a text in the database that is kept as it was written, as SQL. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.hito.actor.register.ActorKind;
 import org.hito.actor.register.ActorRegister;
@@ -19,6 +20,7 @@ import org.hito.form.FormOption;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Whatever an initiative has for firms that take part in it asks here: free services, networks, anchor firms, the way abroad. What
@@ -66,18 +68,33 @@ public class Participation {
     /** Those of the firms that the rules do not admit, or not yet. */
     public Set<UUID> outside(UUID initiative, Collection<UUID> firms) {
         Map<UUID, Enrolment> known = enrolments.last(initiative);
+        Rules rules = rules(initiative, firms);
         Set<UUID> outside = new HashSet<>(firms);
-        outside.removeIf(it ->
-                against(initiative, organisations.known(it), known.get(it)).isEmpty());
+        organisations.known(firms).stream()
+                .filter(it -> against(rules, it, known.get(it.id())).isEmpty())
+                .forEach(it -> outside.remove(it.id()));
         return outside;
+    }
+
+    /** Each is read once a firm needs it, and then for all. */
+    private record Rules(Supplier<Decisions.Table> table, Supplier<Map<UUID, AdmissionTable.Elsewhere>> elsewhere) {}
+
+    private Rules rules(UUID initiative, Collection<UUID> firms) {
+        return new Rules(
+                SingletonSupplier.of(() -> decisions.latest(Eligibility.DECISION)),
+                SingletonSupplier.of(() -> table.elsewhere(initiative, List.copyOf(firms))));
     }
 
     /** @throws NotAdmitted with what speaks against the firm, or would complete it */
     public void mustTakePart(UUID initiative, UUID firm) {
         Organisation named = organisations.known(firm);
-        against(initiative, named, enrolments.last(initiative).get(firm)).ifPresent(reasons -> {
-            throw new NotAdmitted(named.name(), reasons);
-        });
+        against(
+                        rules(initiative, List.of(firm)),
+                        named,
+                        enrolments.last(initiative).get(firm))
+                .ifPresent(reasons -> {
+                    throw new NotAdmitted(named.name(), reasons);
+                });
     }
 
     /** @param named as a form has them; what is no firm is for the form to refuse */
@@ -88,15 +105,13 @@ public class Participation {
     }
 
     /** Codes of the rules, of which there may be none where the director declined; nothing if they admit the firm. */
-    private Optional<List<String>> against(UUID initiative, Organisation firm, @Nullable Enrolment last) {
+    private Optional<List<String>> against(Rules rules, Organisation firm, @Nullable Enrolment last) {
         if (last != null && !Admission.asked(last)) {
             return last.living() ? Optional.empty() : Optional.of(last.reasons());
         }
-        AdmissionTable.Elsewhere elsewhere =
-                table.elsewhere(initiative, List.of(firm.id())).get(firm.id());
+        AdmissionTable.Elsewhere elsewhere = rules.elsewhere().get().get(firm.id());
         List<String> reasons = Admission.reasons(
-                Admission.evaluate(decisions.latest(Eligibility.DECISION), firm, link(firm, last), elsewhere),
-                elsewhere);
+                Admission.evaluate(rules.table().get(), firm, link(firm, last), elsewhere), elsewhere);
         return reasons.isEmpty() ? Optional.empty() : Optional.of(reasons);
     }
 

@@ -3,7 +3,6 @@ package org.hito.actor.funding;
 import java.util.List;
 import java.util.UUID;
 import org.hito.actor.register.TeamAccess;
-import org.hito.initiative.InitiativeList;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
@@ -27,19 +26,12 @@ public class ContributionList {
 
     private final ContributionTable table;
     private final TeamAccess access;
-    private final InitiativeList initiatives;
     private final ProjectsFunded projects;
     private final Past past;
 
-    ContributionList(
-            ContributionTable table,
-            TeamAccess access,
-            InitiativeList initiatives,
-            ProjectsFunded projects,
-            Past past) {
+    ContributionList(ContributionTable table, TeamAccess access, ProjectsFunded projects, Past past) {
         this.table = table;
         this.access = access;
-        this.initiatives = initiatives;
         this.projects = projects;
         this.past = past;
     }
@@ -60,13 +52,10 @@ public class ContributionList {
 
     public PageOf<Contribution> page(Filter filter, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
-        List<UUID> seen = initiatives.visible().stream()
-                .filter(it -> filter.initiative() == null || it.equals(filter.initiative()))
-                .toList();
         List<Contribution> rows = table.page(
                 new ContributionTable.Filter(
-                        seen,
-                        projects.seen(),
+                        filter.initiative(),
+                        projects.seen(table.projects(filter.initiative(), filter.organisation())),
                         filter.project(),
                         filter.organisation(),
                         filter.source(),

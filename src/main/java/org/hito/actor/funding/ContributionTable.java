@@ -8,7 +8,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.Rows;
+import org.hito.platform.database.Among;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -31,7 +33,7 @@ class ContributionTable {
      * @param projects those that are seen; what is for others is left out
      */
     record Filter(
-            List<UUID> initiatives,
+            @Nullable UUID initiative,
             Collection<UUID> projects,
             @Nullable UUID project,
             @Nullable UUID organisation,
@@ -39,8 +41,10 @@ class ContributionTable {
             @Nullable ContributionStatus status) {}
 
     private final JdbcClient jdbc;
+    private final InitiativeAccess access;
 
-    ContributionTable(JdbcClient jdbc) {
+    ContributionTable(JdbcClient jdbc, InitiativeAccess access) {
+        this.access = access;
         this.jdbc = jdbc;
     }
 
@@ -84,10 +88,22 @@ class ContributionTable {
                 .list();
     }
 
-    /** The newest first, a page and one row more; withdrawn ones only where they are asked for. */
+    /** The projects that contributions are for; nulls leave a side open. */
+    List<UUID> projects(@Nullable UUID initiative, @Nullable UUID organisation) {
+        return jdbc.sql("SELECT DISTINCT project FROM contribution WHERE project IS NOT NULL"
+                        + (initiative == null ? "" : " AND initiative = :initiative")
+                        + (organisation == null ? "" : " AND organisation = :organisation"))
+                .param("initiative", initiative)
+                .param("organisation", organisation)
+                .query(UUID.class)
+                .list();
+    }
+
+    /** Of initiatives that the acting person sees, the newest first, a page and one row more; withdrawn ones only where they are asked for. */
     List<Contribution> page(Filter filter, @Nullable Instant before, @Nullable UUID beforeId, int rows) {
-        String which = " WHERE initiative = ANY (:initiatives)"
-                + " AND (project IS NULL OR project = ANY (:projects))"
+        String which = " WHERE (SELECT " + InitiativeAccess.SEEN + " FROM initiative i WHERE i.id = initiative)"
+                + (filter.initiative() == null ? "" : " AND initiative = :initiative")
+                + " AND (project IS NULL OR " + Among.ids("project", "projects") + ")"
                 + (filter.project() == null ? "" : " AND project = :project")
                 + (filter.organisation() == null ? "" : " AND organisation = :organisation")
                 + (filter.source() == null ? "" : " AND source = :source")
@@ -95,12 +111,12 @@ class ContributionTable {
                 + (before == null ? "" : " AND (promised_at, id) < (:before, :beforeId)")
                 + " ORDER BY promised_at DESC, id DESC LIMIT :rows";
         // how far each has come is reckoned of those that are shown, unless it is what they are chosen by
-        var query = jdbc.sql(
+        var query = access.bind(jdbc.sql(
                         filter.status() == null
                                 ? SELECT + " WHERE id IN (SELECT id FROM contribution" + which
                                         + ") ORDER BY promised_at DESC, id DESC"
-                                : SELECT + which)
-                .param("initiatives", filter.initiatives().toArray(UUID[]::new))
+                                : SELECT + which))
+                .param("initiative", filter.initiative())
                 .param("projects", filter.projects().toArray(UUID[]::new))
                 .param("project", filter.project())
                 .param("organisation", filter.organisation())

@@ -2,6 +2,7 @@ package org.hito.actor.funding;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,8 +23,8 @@ public interface FundedProjects {
 
     boolean knows(UUID project);
 
-    /** Ids of those that the acting person sees, of all initiatives. */
-    Set<UUID> seen();
+    /** Of these, the ones that the acting person sees. */
+    Set<UUID> seen(Collection<UUID> projects);
 
     /** Holds it until the transaction ends. */
     void lock(UUID project);

@@ -25,6 +25,6 @@ public class FundingOfInitiative {
     public Funding of(UUID initiative) {
         List<Contribution> all = contributions.of(initiative);
         return Funding.of(plans.of(initiative).orElse(null), all, projects.ended(all), calendar.today())
-                .listing(projects.seen());
+                .listing(projects.seenOf(all));
     }
 }

@@ -39,14 +39,20 @@ public class ProjectsFunded {
         return names;
     }
 
-    /** Ids of all projects that the acting person sees. */
-    public Set<UUID> seen() {
-        return projects.stream().flatMap(it -> it.seen().stream()).collect(Collectors.toSet());
+    /** Of these, the ones that the acting person sees. */
+    Set<UUID> seen(Collection<UUID> among) {
+        return projects.stream().flatMap(it -> it.seen(among).stream()).collect(Collectors.toSet());
+    }
+
+    /** The projects that these are for, as far as the acting person sees them. */
+    public Set<UUID> seenOf(Collection<Contribution> all) {
+        return seen(
+                all.stream().map(Contribution::project).filter(Objects::nonNull).collect(Collectors.toSet()));
     }
 
     /** Whether the acting person sees what a contribution is for. */
     public boolean sees(Contribution it) {
-        return it.project() == null || seen().contains(it.project());
+        return it.project() == null || !seen(Set.of(it.project())).isEmpty();
     }
 
     /** What those are called that something can still be promised to. */

@@ -48,6 +48,13 @@ class OrganisationTable {
                 .optional();
     }
 
+    List<Organisation> all(Collection<UUID> ids) {
+        return jdbc.sql("SELECT * FROM organisation WHERE id = ANY (?)")
+                .param(ids.toArray(UUID[]::new))
+                .query(OrganisationTable::row)
+                .list();
+    }
+
     /** Locked in one order, so that of two initiatives that ask for the same firm one waits. */
     List<Organisation> firms(Collection<UUID> ids) {
         return jdbc.sql("SELECT * FROM organisation WHERE id = ANY (?) AND kind = 'FIRM' ORDER BY id FOR UPDATE")

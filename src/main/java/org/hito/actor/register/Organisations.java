@@ -126,6 +126,11 @@ public class Organisations {
         return table.find(id).orElseThrow(() -> new NotFound("problem.actor-not-found"));
     }
 
+    /** Several at once; unknown ones are left out. */
+    public List<Organisation> known(Collection<UUID> ids) {
+        return table.all(ids);
+    }
+
     /** Those of them that are firms, for rules. */
     public List<Organisation> firms(Collection<UUID> ids) {
         return table.firms(ids);

@@ -2,10 +2,10 @@ package org.hito.actor.service;
 
 import java.sql.Timestamp;
 import java.time.LocalDate;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.Cursor;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
@@ -28,12 +28,13 @@ class DeliveryTable {
             """;
 
     /** What is looked for; nulls leave a side open. */
-    record Filter(
-            Collection<UUID> initiatives, @Nullable UUID service, @Nullable UUID firm, @Nullable ServiceLine line) {}
+    record Filter(@Nullable UUID initiative, @Nullable UUID service, @Nullable UUID firm, @Nullable ServiceLine line) {}
 
     private final JdbcClient jdbc;
+    private final InitiativeAccess access;
 
-    DeliveryTable(JdbcClient jdbc) {
+    DeliveryTable(JdbcClient jdbc, InitiativeAccess access) {
+        this.access = access;
         this.jdbc = jdbc;
     }
 
@@ -77,15 +78,16 @@ class DeliveryTable {
                 .list();
     }
 
-    /** The newest first, a page and one row more. */
+    /** Of initiatives that the acting person sees, the newest first, a page and one row more. */
     List<ServiceDelivery> page(Filter filter, @Nullable Cursor before, int rows) {
-        var query = jdbc.sql(SELECT + " WHERE s.initiative = ANY (:initiatives)"
+        var query = access.bind(jdbc.sql(SELECT + " WHERE " + InitiativeAccess.SEEN
+                        + (filter.initiative() == null ? "" : " AND i.id = :initiative")
                         + (filter.service() == null ? "" : " AND d.service = :service")
                         + (filter.firm() == null ? "" : " AND d.organisation = :firm")
                         + (filter.line() == null ? "" : " AND d.line = :line")
                         + (before == null ? "" : " AND (d.recorded_at, d.id) < (:at, :id)")
-                        + " ORDER BY d.recorded_at DESC, d.id DESC LIMIT :rows")
-                .param("initiatives", filter.initiatives().toArray(UUID[]::new))
+                        + " ORDER BY d.recorded_at DESC, d.id DESC LIMIT :rows"))
+                .param("initiative", filter.initiative())
                 .param("service", filter.service())
                 .param("firm", filter.firm())
                 .param("line", filter.line() == null ? null : filter.line().name())

@@ -21,6 +21,26 @@ class FirmChoice {
 
     static final int OFFERED = 25;
 
+    /** Besides those of the initiative, only the first by name of each rank can be among the first of all. */
+    private static final String LIKELY =
+            """
+            WITH served AS MATERIALIZED (SELECT unnest(CAST((SELECT :served) AS uuid[])) AS id),
+            own AS MATERIALIZED (
+              SELECT organisation AS id FROM actor_standing WHERE initiative = :initiative AND standing IN ('PARTICIPANT', 'TO_DECIDE')),
+            firm AS NOT MATERIALIZED (
+              SELECT id, name, name_key, id IN (SELECT id FROM served) AS served,
+                constituted IS NOT TRUE OR municipality IS NULL OR chain_links = '{}' AS unknown
+              FROM organisation WHERE kind = 'FIRM' AND merged_into IS NULL)
+            SELECT id, name FROM (
+              SELECT * FROM firm WHERE id IN (SELECT id FROM own)
+              UNION (SELECT * FROM firm WHERE NOT served AND NOT unknown ORDER BY name_key, id LIMIT %1$d)
+              UNION (SELECT * FROM firm WHERE NOT served ORDER BY name_key, id LIMIT %1$d)
+              UNION (SELECT * FROM firm WHERE NOT unknown ORDER BY name_key, id LIMIT %1$d)
+              UNION (SELECT * FROM firm ORDER BY name_key, id LIMIT %1$d)) first
+            ORDER BY served, NOT EXISTS (SELECT 1 FROM own WHERE own.id = first.id), unknown, name_key, id LIMIT %1$d
+            """
+                    .formatted(OFFERED);
+
     private final JdbcClient jdbc;
     private final Participation participation;
     private final MessageSource messages;
@@ -58,18 +78,9 @@ class FirmChoice {
 
     /** Those that were not served of late first, of them those of the initiative, then those of which enough is known, by name. */
     private List<FormOption> likely(UUID initiative, Collection<UUID> served) {
-        return jdbc.sql(
-                        """
-                        SELECT o.id, o.name FROM organisation o WHERE o.kind = 'FIRM' AND o.merged_into IS NULL
-                        ORDER BY o.id = ANY (:served),
-                          NOT EXISTS (SELECT 1 FROM actor_standing a WHERE a.organisation = o.id AND a.initiative = :initiative
-                            AND a.standing IN ('PARTICIPANT', 'TO_DECIDE')),
-                          o.constituted IS NOT TRUE OR o.municipality IS NULL OR o.chain_links = '{}', o.name_key, o.id
-                        LIMIT :rows
-                        """)
+        return jdbc.sql(LIKELY)
                 .param("served", served.toArray(UUID[]::new))
                 .param("initiative", initiative)
-                .param("rows", OFFERED)
                 .query((row, n) -> new FormOption(row.getString(1), row.getString(2)))
                 .list();
     }

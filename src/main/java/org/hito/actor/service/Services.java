@@ -70,7 +70,7 @@ public class Services {
     /** The newest first. */
     public PageOf<ServiceDelivery> deliveries(Given filter, @Nullable String after, int limit) {
         List<ServiceDelivery> rows = deliveries.page(
-                new DeliveryTable.Filter(seen(filter.initiative()), filter.service(), filter.firm(), filter.line()),
+                new DeliveryTable.Filter(filter.initiative(), filter.service(), filter.firm(), filter.line()),
                 Cursor.parse(after, 2),
                 limit + 1);
         return PageOf.cut(rows, limit, it -> Cursor.of(it.recordedAt(), it.id()));

@@ -69,7 +69,8 @@ class ReadGround {
         UUID id = initiative.id();
         List<Contribution> standing = contributions.of(id);
         Set<UUID> ended = funded.ended(standing);
-        Set<UUID> seen = projectList.seen();
+        List<UUID> running = projects.running(id);
+        Set<UUID> seen = projectList.seen(running);
         return new Ground(
                 initiative,
                 new Spellings(firms.known(id), formerNames.now(id)),
@@ -78,8 +79,7 @@ class ReadGround {
                         .filter(it ->
                                 !ended.contains(it.id()) && it.outstanding().signum() > 0)
                         .toList(),
-                projects.all(
-                        projects.running(id).stream().filter(seen::contains).toList()),
+                projects.all(running.stream().filter(seen::contains).toList()),
                 votes(id),
                 actors.of(id),
                 year.toDo(id));

@@ -2,6 +2,7 @@ package org.hito.project.money;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -109,8 +110,8 @@ class MoneyOfContributions implements FundedProjects {
     }
 
     @Override
-    public Set<UUID> seen() {
-        return list.seen();
+    public Set<UUID> seen(Collection<UUID> among) {
+        return list.seen(among);
     }
 
     @Override

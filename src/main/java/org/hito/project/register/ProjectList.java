@@ -14,6 +14,7 @@ import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
 import org.hito.platform.SearchWords;
 import org.hito.platform.StoredWord;
+import org.hito.platform.database.Among;
 import org.hito.project.register.ProjectSummary.Money;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -87,27 +88,32 @@ public class ProjectList {
                 .list();
     }
 
-    /** Initiatives of the projects that the acting person sees. */
+    /** Initiatives of the projects that the acting person sees; not as a join, which would hold each initiative against all projects. */
     public InitiativeChoice homes(@Nullable UUID chosen, @Nullable String called) {
         return choices.of(
-                "EXISTS (SELECT 1 FROM project p WHERE p.initiative = i.id AND " + ProjectAccess.SEEN + ")",
+                "EXISTS (SELECT 1 FROM project p WHERE p.initiative = i.id AND " + ProjectAccess.SEEN + ") IS TRUE",
                 access::bind,
                 chosen,
                 called);
     }
 
-    /** Ids of all projects that the acting person sees. */
-    public Set<UUID> seen() {
-        return Set.copyOf(
-                reached("SELECT p.id FROM project p", "").query(UUID.class).list());
+    /** Of these, the ones that the acting person sees. */
+    public Set<UUID> seen(Collection<UUID> projects) {
+        return projects.isEmpty()
+                ? Set.of()
+                : reached("SELECT p.id FROM project p", " AND " + Among.ids("p.id", "projects"))
+                        .param("projects", projects.toArray(UUID[]::new))
+                        .query(UUID.class)
+                        .set();
     }
 
     /** Those of them whose name has the word. */
     public List<UUID> called(String word, int limit) {
         return reached(
                         "SELECT p.id FROM project p",
-                        " AND " + SearchWords.plainSql("p.name")
-                                + " LIKE ALL (:words) ORDER BY p.proposed_at DESC LIMIT :rows")
+                        " AND CASE WHEN p.name COLLATE \"C\" ~* :perhaps THEN " + SearchWords.plainSql("p.name")
+                                + " LIKE ALL (:words) END ORDER BY p.proposed_at DESC LIMIT :rows")
+                .param("perhaps", SearchWords.perhaps(word))
                 .param("words", SearchWords.patterns(word))
                 .param("rows", limit)
                 .query(UUID.class)

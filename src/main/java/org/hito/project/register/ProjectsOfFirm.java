@@ -39,7 +39,7 @@ class ProjectsOfFirm implements AboutOrganisation {
     @Override
     public Optional<Section> about(Organisation organisation) {
         List<Shared> named = named(organisation.name());
-        Set<UUID> seen = named.isEmpty() ? Set.of() : projects.seen();
+        Set<UUID> seen = projects.seen(named.stream().map(Shared::id).toList());
         return section(named.stream().filter(it -> seen.contains(it.id())).toList(), it -> "/projects/" + it.id());
     }
 
@@ -72,7 +72,8 @@ class ProjectsOfFirm implements AboutOrganisation {
                         """
                         SELECT p.id, p.name, ARRAY(SELECT o.name FROM project_partner o
                           WHERE o.project = p.id AND lower(o.name) <> lower(:name) ORDER BY o.position) AS others, p.proposed_at AS since
-                        FROM project p WHERE EXISTS (SELECT 1 FROM project_partner i WHERE i.project = p.id AND lower(i.name) = lower(:name))
+                        FROM project p WHERE EXISTS (SELECT 1 FROM project_partner i WHERE i.project = p.id
+                          AND length(i.name) = length(:name) AND lower(i.name) = lower(:name))
                         ORDER BY p.proposed_at DESC, p.id
                         """)
                 .param("name", name)

@@ -158,8 +158,9 @@ class ActorPages {
 
     /** Contributions that the reader may know of, by the organisation that gives them. */
     private Map<UUID, List<Given>> given(UUID initiative) {
-        Set<UUID> seen = projects.seen();
-        return contributions.of(initiative).stream()
+        List<Contribution> all = contributions.of(initiative);
+        Set<UUID> seen = projects.seenOf(all);
+        return all.stream()
                 .filter(it -> it.project() == null || seen.contains(it.project()))
                 .collect(Collectors.groupingBy(
                         Contribution::organisation, Collectors.mapping(Given::of, Collectors.toList())));
