@@ -1,5 +1,6 @@
 package org.hito.bench;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -14,8 +15,12 @@ import org.hito.journey.ReadyTasks.Ready;
 final class Copies {
 
     private static final int CLIENTS = 4;
-    private static final int WARM = 20;
-    private static final int TURNS = 21;
+    private static final int WARM = 30;
+    private static final int TURNS = 51;
+
+    /** Five in a hundred are to be told apart, and one turn differs from the next by twenty. */
+    private static final Duration PATIENCE = Duration.ofMinutes(4);
+
     private static final int EACH = 15;
     private static final int CONTESTED = 20;
 
@@ -47,6 +52,7 @@ final class Copies {
             double[] medians = Turns.medians(
                     1,
                     TURNS,
+                    PATIENCE,
                     List.of(() -> complete(threads, copies), () -> alone(threads, 0), () -> alone(threads, 1)));
             table.add(Row.of(
                     "completions by REST, " + CLIENTS + " clients, two copies of Hito beside one",
@@ -66,11 +72,15 @@ final class Copies {
     }
 
     private double complete(ExecutorService threads, List<Caller> callers) throws Exception {
-        List<Callable<String>> work = new ArrayList<>();
+        List<Callable<Ready>> preparing = new ArrayList<>();
         for (int i = 0; i < CLIENTS * EACH; i++) {
             // both prepare, whoever completes
-            Ready task = (i % 2 == 0 ? ready : bySecond).next();
-            Caller caller = callers.get(i % callers.size());
+            preparing.add((i % 2 == 0 ? ready : bySecond)::next);
+        }
+        List<Callable<String>> work = new ArrayList<>();
+        for (Future<Ready> prepared : threads.invokeAll(preparing)) {
+            Ready task = prepared.get();
+            Caller caller = callers.get(work.size() % callers.size());
             work.add(() -> caller.post(task.path(), task.body()));
         }
         return Completions.aSecond(threads, work);

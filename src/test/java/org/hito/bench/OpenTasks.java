@@ -22,6 +22,8 @@ final class OpenTasks {
     private static final int WARM = 1_000;
     private static final int TURNS = 200;
     private static final String OURS = "/api/tasks?limit=25";
+    private static final String FIRST = "/api/tasks?limit=1";
+    private static final String WHO_ASKS = "/api/me";
     private static final String THEIRS = "/task?maxResults=25&assignee=" + EngineRest.ASSIGNEE;
 
     /** A director's, for the copies are to be the same person's. */
@@ -99,7 +101,9 @@ final class OpenTasks {
                         () -> took(engineFew, THEIRS),
                         () -> took(hitoMany, OURS),
                         () -> took(engineMany, THEIRS),
-                        () -> took(hitoFew, OURS)));
+                        () -> took(hitoFew, OURS),
+                        () -> took(hitoFew, WHO_ASKS),
+                        () -> took(hitoFew, FIRST)));
         double control = medians[4] / medians[0];
         table.add(Row.of(
                 "my tasks of %,d open, beside the engine's".formatted(FEW),
@@ -122,6 +126,8 @@ final class OpenTasks {
                 Row::millis,
                 Aim.atMost(1.3),
                 control));
+        table.note("In the same turns, telling a token who it is took %s, and the first task alone %s."
+                .formatted(Row.millis(medians[5]), Row.millis(medians[6])));
     }
 
     private static double took(Caller caller, String path) throws Exception {

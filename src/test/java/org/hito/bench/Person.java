@@ -13,6 +13,7 @@ import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -68,6 +69,14 @@ final class Person {
             }
         }
         return open;
+    }
+
+    /** Nothing where it is no page, or none for them. */
+    Optional<String> page(String path) throws IOException, InterruptedException {
+        HttpResponse<String> answer = client.send(request(path).build(), BodyHandlers.ofString());
+        boolean page = answer.statusCode() == 200
+                && answer.headers().firstValue("Content-Type").orElse("").startsWith("text/html");
+        return page ? Optional.of(answer.body()) : Optional.empty();
     }
 
     String body(String path) throws IOException, InterruptedException {

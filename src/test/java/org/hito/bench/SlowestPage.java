@@ -3,6 +3,7 @@ package org.hito.bench;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,13 +17,16 @@ import org.hito.platform.database.TestServer;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/** Of all pages that grow with a community, those that take longest with the large data. */
+/** Of all pages that links lead to, and those that grow with a community, the ones that take longest with the large data. */
 final class SlowestPage {
 
     private static final double AT_ONCE = Duration.ofMillis(100).toNanos();
     private static final int WARM = 8;
     private static final int TURNS = 7;
-    private static final int NAMED = 5;
+    private static final int NAMED = 8;
+    private static final int GLANCES = 3;
+    private static final List<String> READERS =
+            List.of("director", "auditor", "chair", "secretary", "council1", "professional", "advisor1", "admin");
 
     /** An export, and a comparison that shows its progress. */
     private static final Set<String> ON_DEMAND = Set.of("/audit/clues.json?clue=SAME_FIRM", "/actors/duplicates");
@@ -32,17 +36,18 @@ final class SlowestPage {
     static void measure(Table table, Server large, Path data) throws Exception {
         List<Page> pages;
         try (Connection superuser = new ServedDatabase(data).superuser(TestServer.DATABASE)) {
-            pages = GrowingPages.in(new JdbcTemplate(new SingleConnectionDataSource(superuser, true)));
+            pages = new ArrayList<>(GrowingPages.in(new JdbcTemplate(new SingleConnectionDataSource(superuser, true))));
         }
         Map<String, Person> readers = new HashMap<>();
+        Links links = new Links();
+        for (String name : READERS) {
+            readers.put(name, new Person(large, name));
+            pages.addAll(links.follow(name, readers.get(name)));
+        }
         Map<String, Double> took = new HashMap<>();
         for (Page page : pages) {
-            if (!readers.containsKey(page.reader())) {
-                readers.put(page.reader(), new Person(large, page.reader()));
-            }
-            Person reader = readers.get(page.reader());
             if (!ON_DEMAND.contains(page.path())) {
-                took.put(page.name(), Turns.medians(WARM, TURNS, List.of(() -> reader.open(page.path())))[0]);
+                took.merge(page.name(), median(readers.get(page.reader()), page.path()), Math::max);
             }
         }
         List<Map.Entry<String, Double>> slowest = took.entrySet().stream()
@@ -59,5 +64,12 @@ final class SlowestPage {
         table.note(slowest.stream()
                 .map(it -> it.getKey() + " " + Row.millis(it.getValue()))
                 .collect(Collectors.joining(", ", "The slowest pages: ", ".")));
+    }
+
+    /** A page that takes less than half the aim at a first glance is not among the slowest. */
+    private static double median(Person reader, String path) throws Exception {
+        List<Turns.Work> opening = List.of(() -> reader.open(path));
+        double glance = Turns.medians(0, GLANCES, opening)[0];
+        return glance < AT_ONCE / 2 ? glance : Turns.medians(WARM, TURNS, opening)[0];
     }
 }

@@ -21,8 +21,13 @@ final class Turns {
 
     /** The median of each, after some turns that only warm up. */
     static double[] medians(int warm, int turns, List<Work> all) throws Exception {
-        round(warm, 1, all);
-        List<double[]> seen = round(turns, FEWEST, all);
+        return medians(warm, turns, PATIENCE, all);
+    }
+
+    /** @param patience after which no more turns are begun */
+    static double[] medians(int warm, int turns, Duration patience, List<Work> all) throws Exception {
+        round(warm, 1, patience, all);
+        List<double[]> seen = round(turns, FEWEST, patience, all);
         double[] medians = new double[all.size()];
         for (int i = 0; i < medians.length; i++) {
             int side = i;
@@ -31,9 +36,9 @@ final class Turns {
         return medians;
     }
 
-    private static List<double[]> round(int turns, int fewest, List<Work> all) throws Exception {
+    private static List<double[]> round(int turns, int fewest, Duration patience, List<Work> all) throws Exception {
         List<double[]> seen = new ArrayList<>();
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + patience.toNanos();
         while (seen.size() < turns && (seen.size() < fewest || System.nanoTime() < end)) {
             double[] turn = new double[all.size()];
             for (int i = 0; i < turn.length; i++) {

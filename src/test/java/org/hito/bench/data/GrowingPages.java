@@ -73,6 +73,8 @@ public final class GrowingPages {
                         "/cockpit/council",
                         "/calendar",
                         "/charges",
+                        "/initiatives/brought-in",
+                        ONE + "/funding",
                         "/actors/duplicates",
                         "/inbox?scope=mine",
                         ONE,
@@ -105,6 +107,8 @@ public final class GrowingPages {
                         "/charges",
                         "/cockpit",
                         "/findings",
+                        ONE + "/enrolments",
+                        ONE + "/dossier",
                         "/retention",
                         ONE));
         pages.put(

@@ -1,0 +1,68 @@
+package org.hito.bench;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.hito.bench.data.GrowingPages.Page;
+import org.springframework.web.util.HtmlUtils;
+
+/** Finds pages as people do, by following links: a list of them has only those that somebody thought of. */
+final class Links {
+
+    private static final Pattern LINK = Pattern.compile("(?:href|hx-get)=\"(/[^\"#]*)");
+
+    /** Files, what changes how all later pages look, and what computes on demand. */
+    private static final Pattern APART = Pattern.compile(
+            "^/(assets|api)|^[^?]*\\.[a-z]+($|\\?)|[?&](lang|theme|format|whole)=|/(sign-out|content|duplicates|everything)|verif|proof|download");
+
+    /** Below the menu each kind of page is opened by so many of all readers. */
+    private static final int READERS_OF_KIND = 2;
+
+    private final Map<String, Integer> opened = new HashMap<>();
+
+    /** One page of each kind that the reader comes to. */
+    List<Page> follow(String name, Person reader) throws IOException, InterruptedException {
+        List<Page> found = new ArrayList<>();
+        Set<String> kinds = new HashSet<>();
+        Queue<String> ahead = new ArrayDeque<>(List.of("/", "/public"));
+        while (!ahead.isEmpty()) {
+            String path = ahead.remove();
+            String kind = kind(path);
+            if (APART.matcher(path).find()
+                    || !kinds.add(kind)
+                    || kind.lastIndexOf('/') > 0 && opened.getOrDefault(kind, 0) >= READERS_OF_KIND) {
+                continue;
+            }
+            Optional<String> page = reader.page(path);
+            if (page.isPresent()) {
+                opened.merge(kind, 1, Integer::sum);
+                found.add(new Page(name, name + " " + kind, path));
+                LINK.matcher(page.get()).results().forEach(it -> ahead.add(HtmlUtils.htmlUnescape(it.group(1))));
+            }
+        }
+        return found;
+    }
+
+    /** Without ids, numbers and the values of its parameters. */
+    private static String kind(String path) {
+        String[] parts = path.split("\\?", 2);
+        String place = parts[0].replaceAll("[0-9a-f]{8}-[0-9a-f-]{27}", "{id}").replaceAll("/\\d[\\d-]*", "/{n}");
+        return parts.length == 1
+                ? place
+                : Arrays.stream(parts[1].split("&"))
+                        .map(it -> it.replaceFirst("=.*", ""))
+                        .distinct()
+                        .sorted()
+                        .collect(Collectors.joining("&", place + "?", ""));
+    }
+}
