@@ -32,6 +32,9 @@ interface InitiativeRepository extends ListCrudRepository<Initiative, UUID> {
     @Query("SELECT id FROM initiative WHERE status NOT IN ('CLOSED', 'ON_HOLD') ORDER BY reference")
     List<UUID> atWork();
 
+    @Query("SELECT id, name FROM initiative WHERE status NOT IN ('CLOSED', 'ON_HOLD') ORDER BY reference")
+    List<Named> namesAtWork();
+
     @Query("SELECT id FROM initiative WHERE 'OPERATING' IN (status, status_before_hold) ORDER BY reference")
     List<UUID> operating();
 

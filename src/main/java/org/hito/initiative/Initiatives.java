@@ -17,6 +17,7 @@ import org.hito.audit.Stream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.platform.NotFound;
+import org.hito.platform.PlainName;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.StateMoved;
 import org.hito.platform.StoredWord;
@@ -91,6 +92,17 @@ public class Initiatives {
     /** Those neither on hold nor closed. */
     public List<UUID> atWork() {
         return repository.atWork();
+    }
+
+    /** Those of them with this name, whatever its case, accents and punctuation. */
+    public List<Initiative> atWorkCalled(String name) {
+        String plain = PlainName.of(name);
+        return plain.isEmpty()
+                ? List.of()
+                : all(repository.namesAtWork().stream()
+                        .filter(it -> PlainName.of(it.name()).equals(plain))
+                        .map(InitiativeRepository.Named::id)
+                        .toList());
     }
 
     /** Those that operate, on hold or not. */

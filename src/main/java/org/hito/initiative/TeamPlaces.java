@@ -9,6 +9,8 @@ import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.Role;
 import org.hito.identity.SeatsToFill;
+import org.hito.platform.Rows;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** Places beside the director that an initiative at work has for nobody yet: somebody new can come in for one. */
@@ -17,28 +19,36 @@ class TeamPlaces implements SeatsToFill {
 
     private static final List<TeamRole> BESIDE = List.of(TeamRole.PROFESSIONAL, TeamRole.SECRETARY);
 
-    private final Initiatives initiatives;
+    private static final String VACANT =
+            """
+            SELECT i.id AS initiative, i.name, i.reference, beside.role FROM initiative i, unnest(?::text[]) AS beside (role)
+            WHERE i.status NOT IN ('CLOSED', 'ON_HOLD')
+              AND NOT EXISTS (SELECT 1 FROM initiative_member m WHERE m.initiative = i.id AND m.role = beside.role)
+            ORDER BY i.reference, beside.role
+            """;
+
+    private final JdbcClient jdbc;
     private final Team team;
     private final Trail trail;
     private final Clock clock;
 
-    TeamPlaces(Initiatives initiatives, Team team, Trail trail, Clock clock) {
-        this.initiatives = initiatives;
+    TeamPlaces(JdbcClient jdbc, Team team, Trail trail, Clock clock) {
+        this.jdbc = jdbc;
         this.team = team;
         this.trail = trail;
         this.clock = clock;
     }
 
-    private record Place(Initiative initiative, TeamRole role) {
+    private record Place(UUID initiative, String name, String reference, TeamRole role) {
 
         /** The same place has the same id whenever somebody asks. */
         UUID id() {
-            return UUID.nameUUIDFromBytes((initiative.id() + role.name()).getBytes(StandardCharsets.UTF_8));
+            return UUID.nameUUIDFromBytes((initiative + role.name()).getBytes(StandardCharsets.UTF_8));
         }
 
         VacantSeat seat() {
             Role needed = Role.valueOf(role.name());
-            return new VacantSeat(id(), initiative.name(), "Role." + needed, initiative.reference(), needed);
+            return new VacantSeat(id(), name, "Role." + needed, reference, needed);
         }
     }
 
@@ -48,21 +58,19 @@ class TeamPlaces implements SeatsToFill {
     }
 
     private Stream<Place> places() {
-        List<UUID> atWork = initiatives.atWork();
-        List<Team.Member> taken = team.of(atWork);
-        return initiatives.all(atWork).stream()
-                .flatMap(initiative -> BESIDE.stream().map(role -> new Place(initiative, role)))
-                .filter(place -> taken.stream()
-                        .noneMatch(it -> it.role() == place.role()
-                                && it.initiative().equals(place.initiative().id())));
+        return jdbc
+                .sql(VACANT)
+                .param(BESIDE.stream().map(Enum::name).toArray(String[]::new))
+                .query(Rows.of(Place.class))
+                .list()
+                .stream();
     }
 
     @Override
     public void give(UUID seat, UUID person) {
         places().filter(it -> it.id().equals(seat)).findFirst().ifPresent(it -> {
-            UUID initiative = it.initiative().id();
-            team.add(initiative, person, it.role(), clock.instant());
-            record("initiative.team-joined", initiative, person, it.role());
+            team.add(it.initiative(), person, it.role(), clock.instant());
+            record("initiative.team-joined", it.initiative(), person, it.role());
         });
     }
 

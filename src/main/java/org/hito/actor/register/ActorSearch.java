@@ -66,7 +66,8 @@ public class ActorSearch {
 
     /** Those with that word, and one more than a few where there are more. */
     private UUID[] few(String word) {
-        return jdbc.sql("SELECT id FROM actor WHERE name_key LIKE :word LIMIT :most")
+        return jdbc.sql("SELECT id FROM actor WHERE " + SearchWords.against("name_key", word)
+                        + " LIKE :word LIMIT :most")
                 .param("word", word)
                 .param("most", FEW + 1)
                 .query(UUID.class)

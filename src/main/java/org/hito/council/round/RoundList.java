@@ -123,10 +123,13 @@ public class RoundList {
     private List<UUID> few(String word) {
         return jdbc.sql(
                         """
-                        SELECT id FROM council_item WHERE search_title LIKE :word
-                        UNION ALL SELECT i.id FROM initiative n JOIN council_item i ON i.initiative = n.id WHERE n.search_text LIKE :word
+                        SELECT id FROM council_item WHERE %s LIKE :word
+                        UNION ALL SELECT i.id FROM initiative n JOIN council_item i ON i.initiative = n.id WHERE %s LIKE :word
                         LIMIT :most
-                        """)
+                        """
+                                .formatted(
+                                        SearchWords.against("search_title", word),
+                                        SearchWords.against("n.search_text", word)))
                 .param("word", word)
                 .param("most", FEW + 1)
                 .query(UUID.class)

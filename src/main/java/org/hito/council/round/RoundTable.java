@@ -44,6 +44,7 @@ public class RoundTable implements RoundsUnderWay {
             FROM council_round r JOIN council_item i ON i.id = r.item
             """;
 
+    /** Each seat looks its ballot up: for a page of rounds PostgreSQL would rather read all ballots. */
     private static final String ROLL =
             """
             SELECT s.*, s.recusal AS recusal_kind, s.grounds AS recusal_grounds, s.recused_at AS recusal_at,
@@ -55,8 +56,9 @@ public class RoundTable implements RoundsUnderWay {
                     'upheld', c.upheld, 'by', c.ruled_by, 'reasons', c.reasons, 'at', to_json(c.ruled_at)) END)
                   ORDER BY c.claimed_at, c.id), '[]')
                 FROM council_recusal_claim c WHERE c.round = s.round AND c.seat = s.seat) AS claims
-            FROM council_round_seat s LEFT JOIN council_ballot b ON b.round = s.round AND b.seat = s.seat AND b.vote IS NOT NULL
-            LEFT JOIN council_ballot z ON z.round = s.round AND z.seat = s.seat AND z.vote IS NULL
+            FROM council_round_seat s
+            LEFT JOIN LATERAL (SELECT * FROM council_ballot WHERE round = s.round AND seat = s.seat OFFSET 0) b ON b.vote IS NOT NULL
+            LEFT JOIN LATERAL (SELECT * FROM council_ballot WHERE round = s.round AND seat = s.seat OFFSET 0) z ON z.vote IS NULL
               AND (z.withdrawn_at IS NULL OR s.recusal IS NOT NULL)
             WHERE s.round = ANY (?) ORDER BY s.round, s.ordinal
             """;

@@ -33,9 +33,8 @@ public class KnownNames {
 
     /** @param data answers of the form as they were typed */
     public List<String> warnings(ObjectNode data) {
-        String name = PlainName.of(data.path("name").asString(""));
-        Stream<String> here = initiatives.all(initiatives.atWork()).stream()
-                .filter(it -> PlainName.of(it.name()).equals(name) && access.sight(it) != Sight.NONE)
+        Stream<String> here = initiatives.atWorkCalled(data.path("name").asString("")).stream()
+                .filter(it -> access.sight(it) != Sight.NONE)
                 .map(it -> text("creation.arrival.known.initiative", it.name(), it.reference()));
         Set<String> actors =
                 names(data.path("actors"), "name").map(KnownNames::plain).collect(Collectors.toSet());

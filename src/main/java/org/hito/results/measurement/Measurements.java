@@ -46,8 +46,8 @@ public class Measurements implements EvidenceOfRecords {
     public Map<UUID, List<Measurement>> ofInitiative(UUID initiative) {
         return jdbc
                 .sql(
-                        COUNTING
-                                + " JOIN results_indicator i ON i.id = m.indicator WHERE i.initiative = ? ORDER BY m.series, m.on_day")
+                        "SELECT its.* FROM results_indicator i CROSS JOIN LATERAL (" + COUNTING
+                                + " WHERE m.indicator = i.id OFFSET 0) its WHERE i.initiative = ? ORDER BY its.series, its.on_day")
                 .param(initiative)
                 .query(ROW)
                 .list()
