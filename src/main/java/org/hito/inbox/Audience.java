@@ -45,7 +45,7 @@ class Audience {
      */
     static final String HELD =
             """
-            CASE WHEN split_part(%1$s, '@', 1) = 'group' THEN split_part(%1$s, '@', 2)::uuid = ANY (:groups)
+            CASE WHEN split_part(%1$s, '@', 1) = 'group' THEN split_part(%1$s, '@', 2)::uuid = ANY (CAST((SELECT :groups) AS uuid[]))
               ELSE (SELECT true FROM hito_past.team_today m WHERE m.initiative = split_part(%1$s, '@', 2)::uuid AND m.person = :person
                 AND m.role = upper(split_part(%1$s, '@', 1)) LIMIT 1) END
             """;

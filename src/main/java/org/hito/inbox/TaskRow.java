@@ -2,6 +2,7 @@ package org.hito.inbox;
 
 import java.time.Instant;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A task as it lies in the projection. */
@@ -24,6 +25,8 @@ public record TaskRow(
         @Nullable Instant doneAt,
         @Nullable UUID doneBy) {
 
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("(?<=[a-z0-9])(?=[A-Z])");
+
     public enum State {
         OPEN,
         DONE,
@@ -41,6 +44,6 @@ public record TaskRow(
 
     public static String kebab(String element) {
         String name = element.substring(element.indexOf('_') + 1);
-        return name.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-").toLowerCase(java.util.Locale.ROOT);
+        return BETWEEN_WORDS.matcher(name).replaceAll("-").toLowerCase(java.util.Locale.ROOT);
     }
 }

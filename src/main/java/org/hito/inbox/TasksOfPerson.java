@@ -65,10 +65,10 @@ final class TasksOfPerson {
 
     /**
      * Planning these takes longer than answering them, and PostgreSQL keeps a plan only where no parameter would make it cheaper. So the
-     * limit is written out, and how many keys there are is hidden in a subquery.
+     * limit is written out, and who asks and how many keys there are is hidden in subqueries.
      */
     private static String atMost(int rows, String sql) {
-        return sql.replace(":rows", String.valueOf(rows));
+        return sql.replace(":rows", String.valueOf(rows)).replace(":person", "(SELECT :person)");
     }
 
     private static String sql(Audience.Answers answers, boolean ofInitiative, MyTasks.Scope scope, boolean goesOn) {

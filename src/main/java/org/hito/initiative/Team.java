@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.TrailEntry;
 import org.hito.platform.ReadOnce;
+import org.hito.platform.Rows;
 import org.hito.platform.past.Past;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -48,7 +49,7 @@ public class Team {
         return ReadOnce.read(new TeamOf(initiative), () -> jdbc.sql(
                         "SELECT initiative, person, role FROM initiative_member WHERE initiative = ? ORDER BY role, person")
                 .param(initiative)
-                .query(Member.class)
+                .query(Rows.of(Member.class))
                 .list());
     }
 
@@ -59,7 +60,7 @@ public class Team {
         return jdbc.sql(
                         "SELECT initiative, person, role FROM initiative_member WHERE initiative = ANY (?) ORDER BY role, person")
                 .param(initiatives.toArray(UUID[]::new))
-                .query(Member.class)
+                .query(Rows.of(Member.class))
                 .list();
     }
 
@@ -67,7 +68,7 @@ public class Team {
         return past.now(() -> ReadOnce.read(new MembershipsOf(person), () -> jdbc.sql(
                         "SELECT initiative, person, role FROM initiative_member WHERE person = ?")
                 .param(person)
-                .query(Member.class)
+                .query(Rows.of(Member.class))
                 .list()));
     }
 
@@ -80,7 +81,7 @@ public class Team {
         return past.now(() -> ReadOnce.read(new FewOf(person), () -> Optional.of(
                         jdbc.sql("SELECT initiative, person, role FROM initiative_member WHERE person = ? LIMIT ?")
                                 .params(person, FEW + 1)
-                                .query(Member.class)
+                                .query(Rows.of(Member.class))
                                 .list())
                 .filter(it -> it.size() <= FEW)));
     }
@@ -120,7 +121,7 @@ public class Team {
         return past.now(() -> jdbc.sql(
                         "SELECT initiative, person, role FROM initiative_member WHERE person = ? AND initiative = ANY (?)")
                 .params(person, initiatives.toArray(UUID[]::new))
-                .query(Member.class)
+                .query(Rows.of(Member.class))
                 .list());
     }
 

@@ -1,7 +1,6 @@
 package org.hito.platform;
 
-import java.text.Normalizer;
-import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** One spelling for all of a name that differ in case, accents, spaces or punctuation only. */
 public final class PlainName {
@@ -10,15 +9,13 @@ public final class PlainName {
     public static final String LEGAL_FORM =
             "( (s a( s)?|sas?|ltda|limitada|e u|eu|esp|e s p|bic|s c a|s en c( s| a)?|y cia|cia|en liquidacion))+$";
 
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{N}]+");
+
     private PlainName() {}
 
     /** In small letters, words apart by one space. */
     public static String of(String name) {
-        return Normalizer.normalize(name, Normalizer.Form.NFD)
-                .replaceAll("\\p{M}", "")
-                .toLowerCase(Locale.ROOT)
-                .replaceAll("[^\\p{L}\\p{N}]+", " ")
-                .strip();
+        return BETWEEN_WORDS.matcher(SearchWords.whole(name)).replaceAll(" ").strip();
     }
 
     /** With and without its legal form it is the same firm. */

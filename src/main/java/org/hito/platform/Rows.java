@@ -9,7 +9,9 @@ import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.jdbc.core.RowMapper;
@@ -28,11 +30,15 @@ public final class Rows<T extends Record> implements RowMapper<T> {
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
+    /** Looking into a record takes longer than reading its rows. */
+    private static final Map<Class<?>, Rows<?>> KNOWN = new ConcurrentHashMap<>();
+
     /**
      * @param own how to read it from columns of its own, null for what is no record
      * @param empty whether it may be null
+     * @param simple whether the driver reads it as it is
      */
-    private record Part(String column, JavaType type, @Nullable Rows<?> own, boolean empty) {}
+    private record Part(String column, JavaType type, @Nullable Rows<?> own, boolean empty, boolean simple) {}
 
     private final Constructor<T> constructor;
     private final Part[] parts;
@@ -44,8 +50,9 @@ public final class Rows<T extends Record> implements RowMapper<T> {
                 .toArray(Part[]::new);
     }
 
+    @SuppressWarnings("unchecked")
     public static <T extends Record> Rows<T> of(Class<T> type) {
-        return new Rows<>(type, "");
+        return (Rows<T>) KNOWN.computeIfAbsent(type, it -> new Rows<>(type, ""));
     }
 
     private static Part part(RecordComponent it, String prefix) {
@@ -54,7 +61,8 @@ public final class Rows<T extends Record> implements RowMapper<T> {
                 column,
                 JSON.constructType(it.getGenericType()),
                 it.getType().isRecord() ? new Rows<>(it.getType().asSubclass(Record.class), column + "_") : null,
-                it.getAnnotatedType().isAnnotationPresent(Nullable.class));
+                it.getAnnotatedType().isAnnotationPresent(Nullable.class),
+                BeanUtils.isSimpleValueType(it.getType()));
     }
 
     @Override
@@ -97,7 +105,7 @@ public final class Rows<T extends Record> implements RowMapper<T> {
         if (type.isEnumType()) {
             return constant(part, row.getString(column));
         }
-        if (BeanUtils.isSimpleValueType(type.getRawClass())) {
+        if (part.simple()) {
             return JdbcUtils.getResultSetValue(row, column, type.getRawClass());
         }
         Object value = row.getObject(column);

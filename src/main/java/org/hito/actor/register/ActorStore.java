@@ -38,7 +38,7 @@ class ActorStore {
                         FROM actor WHERE initiative = ? ORDER BY lower(name), id
                         """)
                 .param(initiative)
-                .query(ClusterActor.class)
+                .query(Rows.of(ClusterActor.class))
                 .list();
     }
 

@@ -7,6 +7,7 @@ import java.time.format.DateTimeParseException;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.hito.platform.CommunityProfile;
 import org.hito.platform.FramePerson;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /**
@@ -35,8 +37,8 @@ public class Frame {
     private static final int IN_BAR = 5;
 
     private final HttpServletRequest request;
-    private final ObjectProvider<FramePerson> people;
-    private final ObjectProvider<InboxCount> inbox;
+    private final SingletonSupplier<Optional<FramePerson>> people;
+    private final SingletonSupplier<Optional<InboxCount>> inbox;
     private final List<MenuEntry> menu;
     private final CommunityProfile community;
     private final Moments moments;
@@ -51,8 +53,8 @@ public class Frame {
             Moments moments,
             MovableClock clock) {
         this.request = request;
-        this.people = people;
-        this.inbox = inbox;
+        this.people = SingletonSupplier.of(() -> people.stream().findFirst());
+        this.inbox = SingletonSupplier.of(() -> inbox.stream().findFirst());
         this.menu =
                 menu.stream().sorted(Comparator.comparingInt(MenuEntry::order)).toList();
         this.community = community;
@@ -84,14 +86,14 @@ public class Frame {
     }
 
     public FramePerson.@Nullable Person getPerson() {
-        FramePerson known = people.getIfAvailable();
-        return known == null ? null : known.current().orElse(null);
+        return people.obtain().flatMap(FramePerson::current).orElse(null);
     }
 
     public int getInboxCount() {
-        InboxCount counted = inbox.getIfAvailable();
         FramePerson.Person person = getPerson();
-        return counted == null || person == null || person.guest() ? 0 : counted.ofCurrentPerson();
+        return person == null || person.guest()
+                ? 0
+                : inbox.obtain().map(InboxCount::ofCurrentPerson).orElse(0);
     }
 
     public List<MenuEntry> getMenu() {

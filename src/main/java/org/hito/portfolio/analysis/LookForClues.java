@@ -22,15 +22,18 @@ class LookForClues {
 
     private static final int HISTORIES = 20;
 
+    /** Planning takes longer than looking, and PostgreSQL keeps a plan only where no parameter would make it cheaper. */
     private static final String NEW =
             """
             SELECT s.name AS stream, coalesce(l.seq, 0) AS after, s.seq AS until
             FROM audit_stream s LEFT JOIN portfolio_clue_looked l ON l.stream = s.name
-            WHERE s.seq > coalesce(l.seq, 0) AND s.name > :after ORDER BY s.name LIMIT :histories
-            """;
+            WHERE s.seq > coalesce(l.seq, 0) AND s.name > (SELECT :after) ORDER BY s.name LIMIT %d
+            """
+                    .formatted(HISTORIES);
 
     private static final String ALL =
-            "SELECT s.name AS stream, 0 AS after, s.seq AS until FROM audit_stream s WHERE s.name > :after ORDER BY s.name LIMIT :histories";
+            "SELECT s.name AS stream, 0 AS after, s.seq AS until FROM audit_stream s WHERE s.name > :after ORDER BY s.name LIMIT "
+                    + HISTORIES;
 
     private static final String FOUND =
             """
@@ -135,7 +138,6 @@ class LookForClues {
         while (true) {
             List<String> done = jdbc.sql(sql)
                     .param("after", after)
-                    .param("histories", HISTORIES)
                     .param("back", Clue.DAYS_BACK)
                     .param("zone", calendar.zone().getId())
                     .query(String.class)
