@@ -172,7 +172,7 @@ public class RecordCheck {
     private List<Difference> differences(List<Kind> kinds, String page) {
         // whoever changes a record may hide its entry from the search: what is known to differ is cleared by whole
         // histories alone
-        boolean whole = PastMoment.read() != null || last.stream().anyMatch(it -> page.equals(it.path()));
+        boolean whole = last.stream().anyMatch(it -> page.equals(it.path()));
         List<Difference> found = differences(kinds, Set.of(), whole ? null : page, it -> it.on(page), it -> it);
         // one that no entry tells of may be another one with its words changed, which stands beside all others only
         boolean untold = found.stream().anyMatch(it -> it.seq() == 0);

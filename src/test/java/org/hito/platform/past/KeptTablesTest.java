@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import org.hito.testing.TestPostgres;
@@ -92,12 +93,36 @@ class KeptTablesTest {
                 .isEmpty();
     }
 
-    private static List<String> named(String query) throws SQLException {
+    /** A condition inside the union would have every organisation read for the one that is asked for. */
+    @Test
+    void aJoinFollowsIndexesIntoWhatWas() throws SQLException {
+        List<String> plan = named(
+                """
+                EXPLAIN SELECT o.name FROM hito_past.contribution c JOIN hito_past.organisation o ON o.id = c.organisation
+                WHERE c.initiative = '00000000-0000-0000-0000-000000000000'
+                """,
+                "hito.at = '2026-06-01'",
+                "enable_seqscan = off",
+                "enable_hashjoin = off",
+                "enable_mergejoin = off",
+                "enable_material = off");
+
+        assertThat(plan)
+                .noneMatch(it -> it.contains("Seq Scan"))
+                .anyMatch(it -> it.matches(".*Index Cond: .*= .*\\.(organisation|id)\\).*"));
+    }
+
+    private static List<String> named(String query, String... settings) throws SQLException {
         List<String> names = new ArrayList<>();
         try (Connection owner = TestPostgres.fresh().asOwner();
-                ResultSet found = owner.createStatement().executeQuery(query)) {
-            while (found.next()) {
-                names.add(found.getString(1));
+                Statement statement = owner.createStatement()) {
+            for (String setting : settings) {
+                statement.execute("SET " + setting);
+            }
+            try (ResultSet found = statement.executeQuery(query)) {
+                while (found.next()) {
+                    names.add(found.getString(1));
+                }
             }
         }
         return names;

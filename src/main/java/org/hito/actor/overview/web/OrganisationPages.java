@@ -32,6 +32,7 @@ import org.hito.initiative.Initiative;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.PastMoment;
 import org.hito.platform.TaxId;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -149,7 +150,8 @@ class OrganisationPages {
         model.addAttribute("who", who(organisation));
         model.addAttribute(
                 "goesOn", Map.of(Topic.GAVE.name(), goesOn("gave", given), Topic.GOT.name(), goesOn("got", received)));
-        model.addAttribute("similar", organisations.similar(organisation));
+        // they are there to be merged, which nobody does on an earlier day
+        model.addAttribute("similar", PastMoment.read() == null ? organisations.similar(organisation) : List.of());
         model.addAttribute("kept", organisations.kept());
         model.addAttribute("contactsSeen", contacts.seen(organisation));
         List<Enrolment> enrolled = enrolments.ofFirm(organisation.id());
