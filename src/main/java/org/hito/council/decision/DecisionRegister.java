@@ -33,6 +33,20 @@ public class DecisionRegister {
                CASE WHEN roll.papers_closed THEN '' ELSE i.search_text END) LIKE ALL (:words)
             """;
 
+    /**
+     * Items that have the longest word anywhere. Seats and conditions are gathered for each decision that is searched, which for a word that
+     * few have would be all of them.
+     */
+    private static final String PERHAPS =
+            """
+            SELECT i.id FROM initiative n JOIN council_item i ON i.initiative = n.id WHERE %s LIKE :word
+            UNION ALL SELECT id FROM council_item WHERE search_title || ' ' || search_text LIKE :word
+            UNION ALL SELECT item FROM council_condition WHERE CASE WHEN text COLLATE "C" ~* :perhaps THEN %s LIKE :word END
+            LIMIT :most
+            """;
+
+    private static final int FEW = 1_000;
+
     private static final String ROUNDS =
             "SELECT r.id FROM council_round r JOIN council_item i ON i.id = r.item WHERE r.status = 'CLOSED'";
     private static final String SEEN = " AND " + ReaderScope.over("r.id", "");
@@ -56,10 +70,13 @@ public class DecisionRegister {
     public PageOf<Decision> page(DecisionFilter filter, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
         boolean byRound = filter.text() == null && filter.review() == null;
+        UUID[] few = filter.text() == null ? null : few(filter.text());
         var query = scope.bind(jdbc.sql((byRound ? ROUNDS : DecisionRows.DECISIONS) + SEEN + where(filter)
+                        + (few == null ? "" : " AND r.item = ANY (:few)")
                         + (cursor == null ? "" : " AND (r.closed_at, r.id) < (:closedAt, :id)")
                         + NEWEST_FIRST + " LIMIT :rows"))
                 .param("rows", limit + 1)
+                .param("few", few)
                 .param("body", filter.body())
                 .param("initiative", filter.initiative())
                 .param(
@@ -80,6 +97,19 @@ public class DecisionRegister {
                 ? whole(query.query(UUID.class).list())
                 : query.query(DecisionRows.ROW).list();
         return PageOf.cut(found, limit, it -> Cursor.of(it.decidedAt(), it.id()));
+    }
+
+    /** Null where they are many. */
+    private UUID @Nullable [] few(String text) {
+        String word = SearchWords.longest(text);
+        List<UUID> items = jdbc.sql(
+                        PERHAPS.formatted(SearchWords.against("n.search_text", word), SearchWords.plainSql("text")))
+                .param("word", word)
+                .param("perhaps", SearchWords.perhaps(text))
+                .param("most", FEW + 1)
+                .query(UUID.class)
+                .list();
+        return items.size() > FEW ? null : items.toArray(UUID[]::new);
     }
 
     /**
