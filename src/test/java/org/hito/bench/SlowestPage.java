@@ -3,12 +3,15 @@ package org.hito.bench;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.bench.Row.Aim;
 import org.hito.bench.data.GrowingPages;
 import org.hito.bench.data.GrowingPages.Page;
@@ -31,13 +34,38 @@ final class SlowestPage {
     /** An export, and a comparison that shows its progress. */
     private static final Set<String> ON_DEMAND = Set.of("/audit/clues.json?clue=SAME_FIRM", "/actors/duplicates");
 
+    private static final String AT = "?at=";
+
+    /** Also opened as they stood half a year ago. */
+    private static final Set<String> THEN =
+            Set.of("director /initiatives/{one}", "director /bodies/{council}", "auditor /initiatives/{one}/dossier");
+
+    /** No link leads to what people type: words that many have, and that none has. */
+    private static final List<Page> TYPED = Stream.of(
+                    "director /decisions?q=energia",
+                    "director /decisions?q=xylofon",
+                    "director /search?q=energia",
+                    "director /search?q=xylofon",
+                    "director /actors?q=montajes",
+                    "auditor /audit/search?words=energia")
+            .map(it -> new Page(it.split(" ")[0], it, it.split(" ")[1]))
+            .toList();
+
     private SlowestPage() {}
+
+    private static String earlier() {
+        return AT + LocalDate.now(ZoneOffset.UTC).minusMonths(6);
+    }
 
     static void measure(Table table, Server large, Path data) throws Exception {
         List<Page> pages;
         try (Connection superuser = new ServedDatabase(data).superuser(TestServer.DATABASE)) {
             pages = new ArrayList<>(GrowingPages.in(new JdbcTemplate(new SingleConnectionDataSource(superuser, true))));
         }
+        List.copyOf(pages).stream()
+                .filter(it -> THEN.contains(it.name()))
+                .forEach(it -> pages.add(new Page(it.reader(), it.name() + AT, it.path() + earlier())));
+        pages.addAll(TYPED);
         Map<String, Person> readers = new HashMap<>();
         Links links = new Links();
         for (String name : READERS) {
