@@ -21,6 +21,7 @@ class WholeLooksTest {
     @ParameterizedTest
     @ValueSource(strings = {"PT-1S", "PT12H1S"})
     void nobody_puts_them_off_for_good(Duration after) {
-        assertThatThrownBy(() -> new WholeLooks(after)).hasMessageContaining("hito.checks.after is a time from 0m to 12h");
+        assertThatThrownBy(() -> new WholeLooks(after))
+                .hasMessageContaining("hito.checks.after is a time from 0m to 12h");
     }
 }
