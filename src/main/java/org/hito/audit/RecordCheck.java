@@ -21,7 +21,6 @@ import org.hito.audit.TrailedRecords.Kind;
 import org.hito.audit.TrailedRecords.Row;
 import org.hito.audit.TrailedRecords.Rows;
 import org.hito.audit.TrailedRecords.Share;
-import org.hito.audit.record.IdsOnPage;
 import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -161,7 +160,7 @@ public class RecordCheck {
         List<Difference> found = new ArrayList<>();
         if (!streams.isEmpty()) {
             List<RecordPairs> pairs = Optional.ofNullable(page)
-                    .flatMap(it -> IdsOnPage.of(it, rows))
+                    .flatMap(it -> ToldRecords.idsOn(it, rows))
                     .map(ids -> told.about(kinds, streams, ids, readWhole))
                     .orElseGet(() -> told.of(kinds, streams));
             compare(kinds, pairs.stream().map(meant).toList(), it -> rows.getOrDefault(it, List.of()), found);

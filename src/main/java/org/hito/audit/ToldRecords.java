@@ -1,12 +1,20 @@
 package org.hito.audit;
 
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.audit.TrailedRecords.Kind;
+import org.hito.audit.TrailedRecords.Row;
+import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.core.JacksonException;
@@ -75,6 +83,33 @@ final class ToldRecords {
         return anyLong
                 ? read(kinds, ABOUT.formatted(whole), events, all, ids.toArray(String[]::new), events, all)
                 : of(kinds, streams);
+    }
+
+    /**
+     * The ids by which entries are found that tell of the records on a page: those of its address, which entries of a deleted record name, and one of each record that is not named by these. None where words
+     * alone name a record, or where the page is that of a whole history.
+     */
+    static Optional<Set<String>> idsOn(String page, Map<Kind, List<Row>> rows) {
+        Set<String> all = new HashSet<>(ids(Arrays.stream(page.split("/"))));
+        for (Map.Entry<Kind, List<Row>> ofKind : rows.entrySet()) {
+            for (Row row : ofKind.getValue()) {
+                List<String> own = ids(ofKind.getKey().ids().stream()
+                        .map(it -> String.valueOf(row.ids().get(it))));
+                if (own.isEmpty()
+                        || ids(Arrays.stream(row.stream().name().split(":"))).stream()
+                                .anyMatch(page::contains)) {
+                    return Optional.empty();
+                }
+                if (Collections.disjoint(all, own)) {
+                    all.add(own.get(0));
+                }
+            }
+        }
+        return Optional.of(all);
+    }
+
+    private static List<String> ids(Stream<String> words) {
+        return words.flatMap(it -> Ids.find(it).stream()).map(UUID::toString).toList();
     }
 
     /** @param values the events, then what the condition asks for */
