@@ -65,17 +65,7 @@ public class ProposeForAgenda {
         return standing(items.waiting(body));
     }
 
-    /** What waits by its titles alone, and which of it somebody wants on the agenda. */
-    public record Titles(List<AgendaItems.Titled> waiting, Map<UUID, Proposal> proposed) {}
-
-    public Titles titles(UUID body) {
-        List<AgendaItems.Titled> waiting = items.titles(body);
-        return new Titles(
-                waiting,
-                proposals.of(waiting.stream().map(AgendaItems.Titled::id).toList()));
-    }
-
-    /** The standing of what is about one of these initiatives. */
+    /** The same for what is about one of these initiatives. */
     public Standing standing(UUID body, Collection<UUID> about) {
         return standing(items.waiting(body, about));
     }

@@ -14,10 +14,9 @@ import org.hito.council.agenda.NamedAgendas;
 import org.hito.council.agenda.NamedAgendas.NamedAgenda;
 import org.hito.council.agenda.NoticePeriod;
 import org.hito.council.agenda.OwnWords;
-import org.hito.council.agenda.Proposal;
-import org.hito.council.agenda.ProposeForAgenda;
 import org.hito.council.agenda.UsualAgendas;
 import org.hito.council.agenda.UsualAgendas.UsualAgenda;
+import org.hito.council.agenda.WaitingMatters;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.round.AgendaItems.Titled;
@@ -51,16 +50,12 @@ public class ConveneSessionStart implements StartForm {
 
     private static final String FORM = "convene-session";
     private static final String MORNING = "09:00";
-    private static final String ITEMS = "items";
-
-    /** Ours: more than any session takes up. */
-    private static final int ON_PAGE = 100;
 
     private final StartForms forms;
     private final ConveneSession convene;
     private final SessionAccess access;
     private final NoticePeriod noticePeriod;
-    private final ProposeForAgenda propose;
+    private final WaitingMatters matters;
     private final UsualAgendas usual;
     private final NamedAgendas agendas;
     private final LastMinutes lastMinutes;
@@ -76,7 +71,7 @@ public class ConveneSessionStart implements StartForm {
             ConveneSession convene,
             SessionAccess access,
             NoticePeriod noticePeriod,
-            ProposeForAgenda propose,
+            WaitingMatters matters,
             UsualAgendas usual,
             NamedAgendas agendas,
             LastMinutes lastMinutes,
@@ -90,7 +85,7 @@ public class ConveneSessionStart implements StartForm {
         this.convene = convene;
         this.access = access;
         this.noticePeriod = noticePeriod;
-        this.propose = propose;
+        this.matters = matters;
         this.usual = usual;
         this.agendas = agendas;
         this.lastMinutes = lastMinutes;
@@ -116,8 +111,7 @@ public class ConveneSessionStart implements StartForm {
                 .filter(it -> wanted == null || it.id().equals(wanted))
                 .findFirst()
                 .orElseThrow(() -> new NotAllowed("problem.not-convening"));
-        ProposeForAgenda.Titles agenda = propose.titles(body.id());
-        List<Titled> waiting = agenda.waiting();
+        List<Titled> waiting = matters.of(body.id());
         List<PersonView> secretaries = secretaries(body);
         ObjectNode data = json.createObjectNode()
                 .put("body", body.id().toString())
@@ -147,9 +141,7 @@ public class ConveneSessionStart implements StartForm {
                         "items",
                         Stream.concat(
                                         minutes.stream().map(ConveneSessionStart::first),
-                                        waiting.stream()
-                                                .map(it ->
-                                                        new FormOption(it.id().toString(), said(it, agenda))))
+                                        matters.options(waiting).stream())
                                 .toList(),
                         "secretaries",
                         secretaries.stream()
@@ -196,16 +188,6 @@ public class ConveneSessionStart implements StartForm {
         return new FormOption(draft.minutes().toString(), draft.title());
     }
 
-    private String said(Titled item, ProposeForAgenda.Titles agenda) {
-        Proposal proposal = agenda.proposed().get(item.id());
-        return proposal == null
-                ? item.title()
-                : texts.getMessage(
-                        "council.agenda.proposed-item",
-                        new Object[] {item.title(), proposal.name()},
-                        LocaleContextHolder.getLocale());
-    }
-
     /** A secretary who convenes keeps the session; a chair names who does. Whoever presides does not keep it too. */
     private List<PersonView> secretaries(Body body) {
         List<PersonView> everybody = access.secretaries(body.id());
@@ -223,20 +205,9 @@ public class ConveneSessionStart implements StartForm {
         return forms.handed(FORM, about);
     }
 
-    /** The same for a page, which offers the oldest of what waits and says how many others there are. */
+    /** The same for a page. */
     public TaskForms.Handed onPage(UUID about) {
-        TaskForms.Handed handed = handed(about);
-        int waiting =
-                handed.schema().field(ITEMS).map(it -> it.options().size()).orElse(0);
-        return waiting <= ON_PAGE
-                ? handed
-                : handed.offeringFirst(
-                        ITEMS,
-                        ON_PAGE,
-                        texts.getMessage(
-                                "council.session.more-waiting",
-                                new Object[] {ON_PAGE, waiting},
-                                LocaleContextHolder.getLocale()));
+        return matters.onPage(handed(about), "items");
     }
 
     /** What a client sent, which may hold the data of the form and nothing else. */
