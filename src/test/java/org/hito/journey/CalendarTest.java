@@ -8,6 +8,7 @@ import biweekly.ICalVersion;
 import biweekly.ICalendar;
 import java.io.StringReader;
 import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import net.fortuna.ical4j.data.CalendarBuilder;
 import net.fortuna.ical4j.model.Calendar;
@@ -29,9 +30,7 @@ class CalendarTest extends ProjectJourney {
                 .filter(line -> !line.path("status").asString().equals("CLOSED"))
                 .forEach(line -> line.path("milestones")
                         .valueStream()
-                        .filter(it -> it.path("decided").isNull()
-                                && LocalDate.parse(it.path("planned").asString())
-                                        .isBefore(LocalDate.parse(today()).plusYears(1)))
+                        .filter(it -> it.path("decided").isNull() && withinAYear(it.path("planned")))
                         .forEach(it -> assertThat(calendar)
                                 .as(line.path("initiative").path("name").asString())
                                 .anyMatch(day -> day.path("kind").asString().equals("MILESTONE")
@@ -42,6 +41,11 @@ class CalendarTest extends ProjectJourney {
                                                         .path("name")
                                                         .asString()))));
         assertThat(calendar).extracting(it -> it.path("kind").asString()).contains("TASK", "CONDITION");
+    }
+
+    /** The calendar is asked for two years, and other initiatives come with older plans. */
+    private boolean withinAYear(JsonNode day) {
+        return ChronoUnit.YEARS.between(LocalDate.parse(today()), LocalDate.parse(day.asString())) == 0;
     }
 
     @Test
