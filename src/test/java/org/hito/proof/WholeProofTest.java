@@ -6,7 +6,6 @@ import com.jayway.jsonpath.JsonPath;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,7 +13,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import java.util.stream.LongStream;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.SeenCheckpoint;
 import org.hito.identity.People;
@@ -233,14 +231,9 @@ class WholeProofTest {
     /** Papers are read when they are written, one after the other: what is gathered before names them. */
     @Test
     void many_large_dossiers_take_no_more_memory_than_few() {
-        assertThat(leastHeldWith(8) - leastHeldWith(0))
+        assertThat(heldWith(8) - heldWith(0))
                 .as("bytes that 8 dossiers of 2 MB more keep in memory")
-                .isLessThan(8L << 20);
-    }
-
-    /** The least of some, as others in this process take and leave memory meanwhile. */
-    private long leastHeldWith(int dossiers) {
-        return LongStream.generate(() -> heldWith(dossiers)).limit(2).min().orElseThrow();
+                .isLessThan(1L << 20);
     }
 
     private long heldWith(int dossiers) {
@@ -253,22 +246,17 @@ class WholeProofTest {
                       repeat('0123456789abcdef', 131072), '', now() FROM generate_series(1, ?) n
                     """,
                     dossiers);
-            List<Contents> gathered = new ArrayList<>(List.of(gather.of(everything())));
-            assertThat(gathered.get(0).scope().dossiers()).hasSizeGreaterThan(dossiers);
-            long with = used();
-            gathered.clear();
-            return with - used();
+            Contents gathered = gather.of(everything());
+            assertThat(gathered.scope().dossiers()).hasSizeGreaterThan(dossiers);
+            long held = Held.by(gathered);
+            assertThat(held).as("what the demonstration alone holds").isGreaterThan(100_000);
+            return held;
         }));
     }
 
     private Scope everything() {
         UUID auditor = people.findByUsername("auditor").orElseThrow().id();
         return actor.as(Actor.person(auditor), everything::all);
-    }
-
-    private static long used() {
-        System.gc();
-        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 
     @Test
