@@ -16,7 +16,7 @@ BEGIN
   EXECUTE format(
     'CREATE OR REPLACE VIEW hito_past.%1$I AS SELECT %2$s FROM ('
     'SELECT %2$s, ''infinity''::timestamptz AS row_until FROM %3$s UNION ALL SELECT %4$s, row_until FROM %5$s) AS ever'
-    ' WHERE row_since <= past_read() AND row_until > past_read()',
+    ' WHERE row_since <= (SELECT past_read()) AND row_until > (SELECT past_read())',
     kept, shown, place, earlier, was);
 
   -- those that name another thing; each index more is one write more for whoever changes a row
@@ -24,7 +24,7 @@ BEGIN
     SELECT DISTINCT b.attname FROM pg_index i
       JOIN pg_attribute a ON a.attrelid = i.indrelid AND a.attnum = i.indkey[0]
       JOIN pg_attribute b ON b.attrelid = was::regclass AND b.attname = a.attname
-    WHERE i.indrelid = place::regclass AND (a.atttypid = 'uuid'::regtype OR a.attname = 'business_key')
+    WHERE i.indrelid = place::regclass AND (a.atttypid = 'uuid'::regtype OR a.attname IN ('business_key', 'process_instance'))
       AND NOT EXISTS (SELECT 1 FROM pg_index o WHERE o.indrelid = was::regclass AND o.indkey[0] = b.attnum)
     ORDER BY 1
   LOOP

@@ -30,7 +30,8 @@ final class ToldRecords {
     private static final String ABOUT =
             """
             AND (e.stream, e.seq) IN (
-              SELECT w.stream, w.seq FROM (SELECT * FROM audit_word WHERE stream || '' = ANY (?) AND about && ?::text[] OFFSET 0) w
+              SELECT w.stream, w.seq FROM (SELECT * FROM audit_word WHERE stream || '' = ANY (?) AND about && ?::text[] AND about && ?::text[]
+                OFFSET 0) w
               UNION ALL SELECT n.stream, n.seq FROM unnest(?::text[]) AS told (event), unnest(?::text[]) AS asked (stream)
                 LEFT JOIN audit_word_until u ON u.stream = asked.stream AND u.seq > %d
                 CROSS JOIN LATERAL (SELECT stream, seq FROM audit_entry
@@ -81,7 +82,7 @@ final class ToldRecords {
                 all,
                 whole));
         return anyLong
-                ? read(kinds, ABOUT.formatted(whole), events, all, ids.toArray(String[]::new), events, all)
+                ? read(kinds, ABOUT.formatted(whole), events, all, ids.toArray(String[]::new), events, events, all)
                 : of(kinds, streams);
     }
 

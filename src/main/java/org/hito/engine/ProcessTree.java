@@ -27,11 +27,12 @@ class ProcessTree {
         this.jdbc = jdbc;
     }
 
+    /** The roots are found first: no join follows an index into what processes were on an earlier day. */
     List<ProcessNode> of(String rootProcess, String businessKey) {
         List<Row> rows = rows(
                 PROCESSES
                         + """
-                        WHERE p.root IN (SELECT id FROM engine_process WHERE about = ? AND key = ? AND caller IS NULL)
+                        WHERE p.root = ANY (ARRAY(SELECT id FROM engine_process WHERE about = ? AND key = ? AND caller IS NULL))
                         ORDER BY p.begun, p.id
                         """,
                 businessKey,

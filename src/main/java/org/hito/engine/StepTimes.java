@@ -31,8 +31,8 @@ public class StepTimes {
 
     private static final String OF_KEYS =
             """
-             AND a.process = ANY (ARRAY(SELECT p.id FROM engine_process r JOIN engine_process p ON p.root = r.id
-               WHERE r.about = ANY (:keys) AND r.caller IS NULL))
+             AND a.process = ANY (ARRAY(SELECT id FROM engine_process WHERE root = ANY (ARRAY(
+               SELECT id FROM engine_process WHERE about = ANY (:keys) AND caller IS NULL))))
             """;
 
     /** Of each step of a model those that can be among the longest of all, each found by its index. */

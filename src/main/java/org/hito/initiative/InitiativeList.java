@@ -144,6 +144,16 @@ public class InitiativeList {
         return page.map(it -> it.ledBy(directors));
     }
 
+    /** Ids of the first by name that have this word, of those that the acting person sees. */
+    public List<UUID> called(String word, int limit) {
+        return access.bind(jdbc.sql("SELECT i.id FROM initiative i WHERE " + InitiativeAccess.SEEN
+                        + " AND i.search_text LIKE ALL (:words)" + ORDER + " LIMIT :rows"))
+                .param("words", SearchWords.patterns(word))
+                .param("rows", limit)
+                .query(UUID.class)
+                .list();
+    }
+
     private Map<UUID, PersonView> directors(List<ListedRow> rows) {
         return people.all(rows.stream().flatMap(ListedRow::directors).toList());
     }

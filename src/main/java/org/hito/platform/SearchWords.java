@@ -5,13 +5,11 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** What somebody types into a search box, as patterns for texts that are kept in lower case and without accents. */
 public final class SearchWords {
 
     private static final int LONGEST = 100;
-    private static final int ASCII = 128;
     private static final Pattern TRIGRAM = Pattern.compile("[\\p{L}\\p{N}]{3}");
     private static final Pattern ACCENT = Pattern.compile("\\p{M}");
 
@@ -58,19 +56,7 @@ public final class SearchWords {
                 .strip();
     }
 
-    /**
-     * A regular expression, without case, that every text meets which {@link #plainSql} finds the longest word in, and few others do. Taking
-     * accents off takes four times as long, so it is asked first; any sign beyond ASCII may be a letter with its accent.
-     */
-    public static String perhaps(String typed) {
-        return longest(typed)
-                .chars()
-                .mapToObj(it ->
-                        it < ASCII && Character.isLetterOrDigit(it) ? "[" + (char) it + "\\u0080-\\U0010FFFF]+" : ".*")
-                .collect(Collectors.joining());
-    }
-
-    /** The same of a text in the database that is kept as it was written, as SQL. */
+    /** The same of a text in the database that is kept as it was written, as SQL; indexes spell it the same. */
     public static String plainSql(String text) {
         return "lower(regexp_replace(normalize(" + text + ", NFD), '[\\u0300-\\u036F]', '', 'g'))";
     }

@@ -1,6 +1,7 @@
 package org.hito.bench;
 
-import java.io.IOException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,7 +18,15 @@ import org.hito.bench.data.GrowingPages.Page;
 import org.springframework.web.util.HtmlUtils;
 
 /** Finds pages as people do, by following links: a list of them has only those that somebody thought of. */
-final class Links {
+public final class Links {
+
+    /** Answers the page, if the reader may open it. */
+    public interface Reader {
+        Optional<String> page(String path) throws Exception;
+    }
+
+    /** What pages have that can be read as of an earlier day. */
+    private static final String ASKS_FOR_DAY = "name=\"at\"";
 
     private static final Pattern LINK = Pattern.compile("(?:href|hx-get)=\"(/[^\"#]*)");
 
@@ -30,8 +39,8 @@ final class Links {
 
     private final Map<String, Integer> opened = new HashMap<>();
 
-    /** One page of each kind that the reader comes to. */
-    List<Page> follow(String name, Person reader) throws IOException, InterruptedException {
+    /** One page of each kind that the reader comes to, also as it stood some days ago. */
+    public List<Page> follow(String name, Reader reader) throws Exception {
         List<Page> found = new ArrayList<>();
         Set<String> kinds = new HashSet<>();
         Queue<String> ahead = new ArrayDeque<>(List.of("/", "/public"));
@@ -47,6 +56,9 @@ final class Links {
             if (page.isPresent()) {
                 opened.merge(kind, 1, Integer::sum);
                 found.add(new Page(name, name + " " + kind, path));
+                if (page.get().contains(ASKS_FOR_DAY) && !path.contains("?")) {
+                    ahead.add(path + "?at=" + LocalDate.now(ZoneOffset.UTC).minusDays(2));
+                }
                 LINK.matcher(page.get()).results().forEach(it -> ahead.add(HtmlUtils.htmlUnescape(it.group(1))));
             }
         }

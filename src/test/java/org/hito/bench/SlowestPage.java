@@ -70,7 +70,7 @@ final class SlowestPage {
         Links links = new Links();
         for (String name : READERS) {
             readers.put(name, new Person(large, name));
-            pages.addAll(links.follow(name, readers.get(name)));
+            pages.addAll(links.follow(name, readers.get(name)::page));
         }
         Map<String, Double> took = new HashMap<>();
         for (Page page : pages) {

@@ -2,7 +2,10 @@ package org.hito.bench;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
 
 /** Measures several things in turn, so that whatever else the machine does meets all of them alike. */
 final class Turns {
@@ -38,12 +41,15 @@ final class Turns {
 
     private static List<double[]> round(int turns, int fewest, Duration patience, List<Work> all) throws Exception {
         List<double[]> seen = new ArrayList<>();
+        List<Integer> order =
+                new ArrayList<>(IntStream.range(0, all.size()).boxed().toList());
+        Random chance = new Random(turns);
         long end = System.nanoTime() + patience.toNanos();
         while (seen.size() < turns && (seen.size() < fewest || System.nanoTime() < end)) {
             double[] turn = new double[all.size()];
-            for (int i = 0; i < turn.length; i++) {
-                // each begins as often as the others
-                int next = (i + seen.size()) % turn.length;
+            // what follows work of its own server is a fifth quicker, so none always follows the same
+            Collections.shuffle(order, chance);
+            for (int next : order) {
                 turn[next] = all.get(next).measure();
             }
             seen.add(turn);

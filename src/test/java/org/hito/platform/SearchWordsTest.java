@@ -26,14 +26,12 @@ class SearchWordsTest {
                 "Ørsted|ørsted|true",
                 "Energía Eléctrica|turismo|false"
             })
-    void the_first_look_passes_whatever_has_the_words(String text, String typed, boolean has) {
+    void a_text_as_it_was_written_is_found_without_case_and_accents(String text, String typed, boolean has) {
         assertThat(jdbc.queryForObject(
                         "SELECT " + SearchWords.plainSql("?") + " LIKE ALL (?)",
                         Boolean.class,
                         text,
                         SearchWords.patterns(typed)))
-                .isEqualTo(has);
-        assertThat(jdbc.queryForObject("SELECT ? COLLATE \"C\" ~* ?", Boolean.class, text, SearchWords.perhaps(typed)))
                 .isEqualTo(has);
     }
 }

@@ -14,6 +14,7 @@ public class EntryWords {
 
     private static final Duration FIRST = Duration.ofMinutes(1);
 
+    /** In the order of time, so that who goes back in it finds neighbours on one page of the table. */
     private static final String NEW =
             """
             WITH asked AS MATERIALIZED (
@@ -24,7 +25,7 @@ public class EntryWords {
               SELECT e.stream, e.seq, e.at, e.event, audit_words(v.data), audit_about(e.event, e.actor, e.stream, v.data)
               FROM asked JOIN audit_entry e ON e.stream = asked.stream AND e.seq > asked.after AND e.seq <= asked.until
               LEFT JOIN audit_value v ON v.stream = e.stream AND v.seq = e.seq
-              ORDER BY e.stream, e.seq ON CONFLICT DO NOTHING)
+              ORDER BY e.at, e.stream, e.seq ON CONFLICT DO NOTHING)
             INSERT INTO audit_word_until AS u (stream, seq) SELECT stream, until FROM asked
             ON CONFLICT (stream) DO UPDATE SET seq = greatest(u.seq, excluded.seq)
             """;

@@ -41,7 +41,7 @@ public class DecisionRegister {
             """
             SELECT i.id FROM initiative n JOIN council_item i ON i.initiative = n.id WHERE %s LIKE :word
             UNION ALL SELECT id FROM council_item WHERE search_title || ' ' || search_text LIKE :word
-            UNION ALL SELECT item FROM council_condition WHERE CASE WHEN text COLLATE "C" ~* :perhaps THEN %s LIKE :word END
+            UNION ALL SELECT item FROM council_condition WHERE %s LIKE :word
             LIMIT :most
             """;
 
@@ -102,10 +102,10 @@ public class DecisionRegister {
     /** Null where they are many. */
     private UUID @Nullable [] few(String text) {
         String word = SearchWords.longest(text);
-        List<UUID> items = jdbc.sql(
-                        PERHAPS.formatted(SearchWords.against("n.search_text", word), SearchWords.plainSql("text")))
+        List<UUID> items = jdbc.sql(PERHAPS.formatted(
+                        SearchWords.against("n.search_text", word),
+                        SearchWords.against(SearchWords.plainSql("text"), word)))
                 .param("word", word)
-                .param("perhaps", SearchWords.perhaps(text))
                 .param("most", FEW + 1)
                 .query(UUID.class)
                 .list();

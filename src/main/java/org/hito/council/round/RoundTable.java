@@ -83,8 +83,12 @@ public class RoundTable implements RoundsUnderWay {
     private record ItemOf(UUID id) {}
 
     Optional<Round> find(UUID id) {
-        return read(ROUNDS + " WHERE r.id = ?", id);
+        return ReadOnce.read(new One(id), () -> read(ROUNDS + " WHERE r.id = ?", id));
     }
+
+    private record One(UUID round) {}
+
+    private record Last(UUID item) {}
 
     Round lock(UUID id) {
         return read(ROUNDS + " WHERE r.id = ? FOR UPDATE OF r", id)
@@ -100,7 +104,8 @@ public class RoundTable implements RoundsUnderWay {
     }
 
     Optional<Round> last(UUID item) {
-        return read(ROUNDS + " WHERE r.item = ? ORDER BY r.number DESC LIMIT 1", item);
+        return ReadOnce.read(
+                new Last(item), () -> read(ROUNDS + " WHERE r.item = ? ORDER BY r.number DESC LIMIT 1", item));
     }
 
     /** The last round on an earlier submission of the same milestone. */

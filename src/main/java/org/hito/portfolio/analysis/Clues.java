@@ -27,13 +27,14 @@ import org.springframework.stereotype.Component;
 @Component
 public class Clues {
 
-    /** In the order of their list, so that no more of them are read again than a page shows. */
+    /** In the order of their list, so that no more of them are read again than a page shows. A limit that the planner cannot see
+     * has it follow the index instead of sorting all. */
     private static final String ENTRIES =
             """
             SELECT e.stream, e.seq, e.at, other.seq AS other, other.day,
               to_jsonb(other) ->> 'firm' AS firm, (to_jsonb(other) ->> 'registered')::boolean AS registered
             FROM (SELECT * FROM portfolio_clue c WHERE c.clue = :clue AND c.at >= :from AND c.at < :until%s
-              ORDER BY c.at DESC, c.stream, c.seq DESC OFFSET 0) c
+              ORDER BY c.at DESC, c.stream, c.seq DESC LIMIT (SELECT 2147483647)) c
             JOIN audit_entry e ON e.stream = c.stream AND e.seq = c.seq
             JOIN audit_value v ON v.stream = c.stream AND v.seq = c.seq
             CROSS JOIN LATERAL (SELECT audit_readable(v.data) AS d) told

@@ -162,12 +162,20 @@ class ShownRecords implements SummaryPages {
                     : List.of();
         }
         return java.util.stream.Stream.of(
-                        PERSON.thing(page).map(id -> new Summary(Set.of(), Set.of(SEAT), names(id.toString()), true)),
+                        PERSON.thing(page).map(id -> new Summary(ofBodies(), Set.of(SEAT), names(id.toString()), true)),
                         on(page, COMPARED).flatMap(it -> compared(page, it)),
                         on(page, NAMING).map(it -> known(page, it)),
                         on(page, KNOWN).map(it -> known(page, it)))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    /** The histories that tell of seats, also of a body that was taken from its table. */
+    private Set<Stream> ofBodies() {
+        return jdbc.sql(
+                        "SELECT 'body:' || id FROM council_body UNION SELECT name FROM audit_stream WHERE starts_with(name, 'body:')")
+                .query((row, n) -> new Stream(row.getString(1)))
+                .set();
     }
 
     /** Whose seat it was or is said to be: what the table says now does not lead from one to the other. */

@@ -188,10 +188,7 @@ class TypedWords {
     private Set<UUID> things(String word, Locale locale) {
         Set<UUID> found = new HashSet<>(matters.called(word, locale));
         people.page(word, null, null, PageLimit.MAX).items().forEach(it -> found.add(it.id()));
-        initiatives
-                .page(new InitiativeList.Filter(null, null, word, false, false), null, PageLimit.MAX)
-                .items()
-                .forEach(it -> found.add(it.id()));
+        found.addAll(initiatives.called(word, PageLimit.MAX));
         List<UUID> called = projects.called(word, PageLimit.MAX);
         found.addAll(called);
         found.addAll(tasks.ofProjects(called));

@@ -21,9 +21,12 @@ class VotedMatters {
             SELECT id FROM i UNION ALL SELECT r.id FROM council_round r JOIN i ON i.id = r.item
             """;
 
+    /** The index of words finds the matters once, instead of each vote looking its own up. */
     private static final String CALLED =
             """
-            SELECT r.id FROM council_item i JOIN council_round r ON r.item = i.id WHERE i.search_title LIKE ANY (:titles)
+            SELECT r.id FROM council_round r WHERE r.item = ANY (ARRAY(
+              SELECT id FROM (SELECT * FROM council_item WHERE search_title LIKE ANY (CAST((SELECT :titles) AS text[])) OFFSET 0) i
+              ORDER BY submitted_at DESC, id LIMIT :most))
             ORDER BY r.opened_at DESC, r.id LIMIT :most
             """;
 

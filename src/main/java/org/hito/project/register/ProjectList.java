@@ -109,11 +109,14 @@ public class ProjectList {
 
     /** Those of them whose name has the word. */
     public List<UUID> called(String word, int limit) {
+        String pattern = SearchWords.longest(word);
+        // the index of words finds them first: going back in time would take the accents off every name on the way
         return reached(
-                        "SELECT p.id FROM project p",
-                        " AND CASE WHEN p.name COLLATE \"C\" ~* :perhaps THEN " + SearchWords.plainSql("p.name")
-                                + " LIKE ALL (:words) END ORDER BY p.proposed_at DESC LIMIT :rows")
-                .param("perhaps", SearchWords.perhaps(word))
+                        "SELECT p.id FROM (SELECT * FROM project WHERE %s LIKE (SELECT :word) OFFSET 0) p"
+                                .formatted(SearchWords.against(SearchWords.plainSql("name"), pattern)),
+                        " AND (cardinality(:words) = 1 OR " + SearchWords.plainSql("p.name")
+                                + " LIKE ALL (:words)) ORDER BY p.proposed_at DESC LIMIT :rows")
+                .param("word", pattern)
                 .param("words", SearchWords.patterns(word))
                 .param("rows", limit)
                 .query(UUID.class)

@@ -23,7 +23,7 @@ import org.postgresql.copy.CopyManager;
  */
 final class CopiedTrail {
 
-    /** What the application makes of entries by itself is not copied. */
+    /** What the application makes of entries is made anew. */
     static final List<String> TABLES = List.of(
             "audit_entry",
             "audit_value",
@@ -51,6 +51,21 @@ final class CopiedTrail {
 
         static final Head NONE = new Head(0, new byte[0]);
     }
+
+    /**
+     * The application would take these up after its start, which takes ten minutes with the indexes in place. A new table is the one
+     * that PostgreSQL fills on all cores.
+     */
+    private static final String WORDS =
+            """
+            CREATE UNLOGGED TABLE copied_word AS
+            SELECT e.stream, e.seq, e.at, e.event, audit_words(v.data) AS words, audit_about(e.event, e.actor, e.stream, v.data) AS about
+            FROM audit_entry e LEFT JOIN audit_value v USING (stream, seq);
+            TRUNCATE audit_word, audit_word_until;
+            INSERT INTO audit_word (stream, seq, at, event, words, about) SELECT * FROM copied_word ORDER BY at, stream, seq;
+            INSERT INTO audit_word_until (stream, seq) SELECT name, seq FROM audit_stream;
+            DROP TABLE copied_word
+            """;
 
     private final Connection database;
     private final CopyManager copy;
@@ -97,6 +112,9 @@ final class CopiedTrail {
         }
         write(heads);
         sign(shared, heads);
+        try (Statement statement = database.createStatement()) {
+            statement.execute(WORDS);
+        }
     }
 
     private void sign(Map<String, Head> shared, Map<String, Head> heads) throws SQLException {

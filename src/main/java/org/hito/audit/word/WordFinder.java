@@ -1,0 +1,112 @@
+package org.hito.audit.word;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/**
+ * The newest rows of {@code audit_word w} that meet some conditions. No index knows both words and time, so what many entries have is
+ * found by going back in time, and what few have by the index of words.
+ */
+public final class WordFinder {
+
+    /** Of so many newest entries those that fit are often enough to fill a page. */
+    private static final int NEWEST = 2000;
+
+    /** What more entries have is not gathered to be put in order. */
+    private static final int RARE = 5000;
+
+    /** Each row that the index finds is compared with each id again, and what names more things is seldom rare. */
+    private static final int FEW_IDS = 200;
+
+    private static final String FIRST = " ORDER BY w.at DESC, w.stream, w.seq DESC LIMIT ";
+
+    private static final String AMONG_NEWEST = "SELECT w.stream, w.seq FROM (SELECT * FROM audit_word w WHERE true%s"
+            + FIRST + NEWEST + ") w WHERE true%s" + FIRST + "%d";
+
+    /** Says how many it has gathered: all, unless they are as many as it may. */
+    private static final String AMONG_RARE =
+            """
+            WITH found AS MATERIALIZED (SELECT w.stream, w.seq, w.at FROM audit_word w WHERE true%s%s)
+            SELECT w.stream, w.seq, count(*) OVER () AS found FROM (SELECT * FROM found LIMIT %d) w
+            """
+                    + FIRST + "%d";
+
+    private static final String AMONG_ALL = "SELECT w.stream, w.seq FROM audit_word w WHERE true%s%s" + FIRST + "%d";
+
+    /** Where an entry stands. */
+    public record Found(String stream, long seq) {}
+
+    private static final RowMapper<Found> FOUND = (row, n) -> new Found(row.getString(1), row.getLong(2));
+
+    private final Map<String, Object> values = new HashMap<>();
+    private final StringBuilder bounds = new StringBuilder();
+    private final StringBuilder rowByRow = new StringBuilder();
+    private final StringBuilder byIndex = new StringBuilder();
+    private boolean indexed;
+
+    /** Answers what stands for it in a condition. */
+    public String value(Object value) {
+        String name = "v" + values.size();
+        values.put(name, value);
+        return ":" + name;
+    }
+
+    /** They are hidden from the planner, which reads the whole table for what it takes to be common. */
+    public String texts(Collection<?> texts) {
+        return "CAST((SELECT " + value(texts.stream().map(Object::toString).toArray(String[]::new)) + ") AS text[])";
+    }
+
+    /** A condition that says where to look, such as a time. */
+    public void within(String condition) {
+        bounds.append(" AND (").append(condition).append(')');
+    }
+
+    /**
+     * Entries are of one of these kinds, or by or about one of these ids.
+     *
+     * @param otherwise conditions that do as well, each of which an index answers
+     */
+    public void about(Collection<?> ids, List<String> otherwise) {
+        String wanted = texts(ids);
+        // an object finds a key by halves, where two arrays are compared each with each
+        String quickly = "jsonb_exists_any((SELECT jsonb_object(%1$s, %1$s)), w.about)".formatted(wanted);
+        boolean few = ids.size() <= FEW_IDS;
+        rowByRow.append(anyOf(quickly, otherwise));
+        byIndex.append(anyOf(few ? "w.about && " + wanted : quickly, otherwise));
+        indexed |= few;
+    }
+
+    private static String anyOf(String first, List<String> others) {
+        List<String> all = new ArrayList<>(others);
+        all.add(0, first);
+        return " AND (" + String.join(" OR ", all) + ")";
+    }
+
+    public List<Found> newest(JdbcClient jdbc, int rows) {
+        if (indexed) {
+            List<Found> newest = read(jdbc, AMONG_NEWEST.formatted(bounds, rowByRow, rows));
+            if (newest.size() == rows) {
+                return newest;
+            }
+            List<Counted> rare = jdbc.sql(AMONG_RARE.formatted(bounds, byIndex, RARE, rows))
+                    .params(values)
+                    .query((row, n) -> new Counted(new Found(row.getString(1), row.getLong(2)), row.getInt("found")))
+                    .list();
+            if (rare.isEmpty() || rare.get(0).of() < RARE) {
+                return rare.stream().map(Counted::found).toList();
+            }
+        }
+        return read(jdbc, AMONG_ALL.formatted(bounds, rowByRow, rows));
+    }
+
+    private record Counted(Found found, int of) {}
+
+    private List<Found> read(JdbcClient jdbc, String sql) {
+        return jdbc.sql(sql).params(values).query(FOUND).list();
+    }
+}
