@@ -43,12 +43,15 @@ class RegisteredPeople implements People, PeopleNames {
         if (known.isPresent()) {
             return known;
         }
-        Optional<PersonView> found = queries.byId(id);
-        if (PastMoment.read() == null) {
-            found.ifPresent(request::remember);
+        if (PastMoment.read() != null) {
+            return ReadOnce.read(new Then(id), () -> queries.byId(id));
         }
+        Optional<PersonView> found = queries.byId(id);
+        found.ifPresent(request::remember);
         return found;
     }
+
+    private record Then(UUID person) {}
 
     @Override
     public Optional<PersonView> findByUsername(String username) {

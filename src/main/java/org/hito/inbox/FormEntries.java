@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.engine.DeployedForms.DeployedForm;
 import org.hito.inbox.known.GivenAnswers;
+import org.hito.platform.ReadOnce;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -40,11 +41,14 @@ public class FormEntries implements GivenAnswers {
 
     /** The newest entry of a form in an initiative. */
     public Optional<FormEntry> newest(UUID initiative, String form) {
-        return jdbc.sql("SELECT * FROM inbox_entry WHERE initiative = ? AND form = ? ORDER BY at DESC, id LIMIT 1")
+        return ReadOnce.read(new NewestOf(initiative, form), () -> jdbc.sql(
+                        "SELECT * FROM inbox_entry WHERE initiative = ? AND form = ? ORDER BY at DESC, id LIMIT 1")
                 .params(initiative, form)
                 .query(row())
-                .optional();
+                .optional());
     }
+
+    private record NewestOf(UUID initiative, String form) {}
 
     @Override
     public Optional<ObjectNode> given(UUID initiative, String form) {

@@ -67,7 +67,7 @@ class TaskTable {
 
     /** The task with whom it is for, its draft and what was entered before, in one statement. */
     Optional<TaskInHand> find(String id) {
-        return jdbc.sql(
+        return ReadOnce.read(new One(id), () -> jdbc.sql(
                         """
                         SELECT t.*, d.data AS draft, d.saved_at, e.data AS entered,
                           (SELECT array_agg(a.key) FROM inbox_audience a WHERE a.task = t.id) AS audience
@@ -85,8 +85,10 @@ class TaskTable {
                         row.getString("entered"),
                         row.getString("draft"),
                         instant(row, "saved_at")))
-                .optional();
+                .optional());
     }
+
+    private record One(String id) {}
 
     List<TaskRow> page(
             Audience.Answers answers,

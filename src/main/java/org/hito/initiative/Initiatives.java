@@ -69,8 +69,12 @@ public class Initiatives {
     }
 
     public InitiativeStatus status(UUID id) {
-        return known(id, repository.status(id).orElseThrow(() -> new NotFound("problem.initiative-not-found")));
+        return ReadOnce.read(
+                new StatusOf(id),
+                () -> known(id, repository.status(id).orElseThrow(() -> new NotFound("problem.initiative-not-found"))));
     }
+
+    private record StatusOf(UUID id) {}
 
     /** Where each of them stands; unknown ones are left out. */
     public Map<UUID, InitiativeStatus> statuses(Collection<UUID> ids) {

@@ -118,12 +118,16 @@ public class Team {
 
     /** The parts that a person has in some initiatives. */
     public List<Member> membershipsOf(UUID person, Collection<UUID> initiatives) {
-        return past.now(() -> jdbc.sql(
-                        "SELECT initiative, person, role FROM initiative_member WHERE person = ? AND initiative = ANY (?)")
-                .params(person, initiatives.toArray(UUID[]::new))
-                .query(Rows.of(Member.class))
-                .list());
+        return ReadOnce.read(
+                new PartsIn(person, Set.copyOf(initiatives)),
+                () -> past.now(() -> jdbc.sql(
+                                "SELECT initiative, person, role FROM initiative_member WHERE person = ? AND initiative = ANY (?)")
+                        .params(person, initiatives.toArray(UUID[]::new))
+                        .query(Rows.of(Member.class))
+                        .list()));
     }
+
+    private record PartsIn(UUID person, Set<UUID> initiatives) {}
 
     private List<Map<String, String>> told(UUID initiative) {
         return jdbc.sql("SELECT person, role FROM initiative_member WHERE initiative = ? ORDER BY role, person")

@@ -77,7 +77,7 @@ public final class ReadOnce {
     }
 
     private static String name(Record of) {
-        return of.getClass().getName() + of + (PastMoment.read() == null ? "" : "@");
+        return of.getClass().getName() + of + "@" + PastMoment.read();
     }
 
     /** Whether somebody looks at a page, so that reading more at once spares reading again. */

@@ -1,8 +1,10 @@
 package org.hito.bench;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -24,6 +26,9 @@ final class Copies {
     private static final int EACH = 15;
     private static final int CONTESTED = 20;
 
+    private static final int SIDES = 3;
+
+    private final Queue<Ready> prepared = new ArrayDeque<>();
     private final ReadyTasks ready;
     private final ReadyTasks bySecond;
     private final List<Caller> copies;
@@ -72,18 +77,28 @@ final class Copies {
     }
 
     private double complete(ExecutorService threads, List<Caller> callers) throws Exception {
-        List<Callable<Ready>> preparing = new ArrayList<>();
-        for (int i = 0; i < CLIENTS * EACH; i++) {
-            // both prepare, whoever completes
-            preparing.add((i % 2 == 0 ? ready : bySecond)::next);
+        if (prepared.isEmpty()) {
+            prepare(threads);
         }
         List<Callable<String>> work = new ArrayList<>();
-        for (Future<Ready> prepared : threads.invokeAll(preparing)) {
-            Ready task = prepared.get();
-            Caller caller = callers.get(work.size() % callers.size());
+        for (int i = 0; i < CLIENTS * EACH; i++) {
+            Ready task = prepared.remove();
+            Caller caller = callers.get(i % callers.size());
             work.add(() -> caller.post(task.path(), task.body()));
         }
         return Completions.aSecond(threads, work);
+    }
+
+    /** For all sides of a turn at once: preparing takes longer than completing, and the machine changes its pace meanwhile. */
+    private void prepare(ExecutorService threads) throws Exception {
+        List<Callable<Ready>> preparing = new ArrayList<>();
+        for (int i = 0; i < SIDES * CLIENTS * EACH; i++) {
+            // both prepare, whoever completes
+            preparing.add((i / 2 % 2 == 0 ? ready : bySecond)::next);
+        }
+        for (Future<Ready> task : threads.invokeAll(preparing)) {
+            prepared.add(task.get());
+        }
     }
 
     /** Both copies are asked for the same task at once. */

@@ -6,6 +6,7 @@ import java.sql.ResultSet;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.hito.bench.Row.Aim;
 import org.hito.bench.data.LargeData;
 import org.hito.bench.rest.EngineRest;
@@ -22,7 +23,7 @@ final class OpenTasks {
     private static final int WARM = 1_000;
     private static final int TURNS = 200;
     private static final String OURS = "/api/tasks?limit=25";
-    private static final String FIRST = "/api/tasks?limit=1";
+    private static final String NONE = "/api/tasks?initiative=" + new UUID(0, 0);
     private static final String WHO_ASKS = "/api/me";
     private static final String THEIRS = "/task?maxResults=25&assignee=" + EngineRest.ASSIGNEE;
 
@@ -103,7 +104,7 @@ final class OpenTasks {
                         () -> took(engineMany, THEIRS),
                         () -> took(hitoFew, OURS),
                         () -> took(hitoFew, WHO_ASKS),
-                        () -> took(hitoFew, FIRST)));
+                        () -> took(hitoFew, NONE)));
         double control = medians[4] / medians[0];
         table.add(Row.of(
                 "my tasks of %,d open, beside the engine's".formatted(FEW),
@@ -126,7 +127,7 @@ final class OpenTasks {
                 Row::millis,
                 Aim.atMost(1.3),
                 control));
-        table.note("In the same turns, telling a token who it is took %s, and the first task alone %s."
+        table.note("In the same turns, telling a token who it is took %s, and a list without a task %s."
                 .formatted(Row.millis(medians[5]), Row.millis(medians[6])));
     }
 

@@ -6,26 +6,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.hito.bench.Links;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
 import org.hito.testing.Statements;
 import org.hito.testing.Statements.Statement;
+import org.hito.testing.WholeDemonstration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.test.context.ActiveProfiles;
+import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.request.RequestPostProcessor;
 
 /** A page asks the database for each thing once or twice, not for each of its parts again. */
-@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT)
-@ActiveProfiles("demo")
+@WholeDemonstration
 class AskedOnceTest {
 
     private static final int AT_MOST = 2;
@@ -42,25 +46,32 @@ class AskedOnceTest {
     @Test
     void noPageAsksTheSameAgainAndAgain() throws Exception {
         List<String> again = new ArrayList<>();
-        for (String person : List.of("director", "auditor", "chair", "council1")) {
+        Links links = new Links();
+        for (String person : List.of("auditor", "director", "chair", "council1")) {
             var visitor = as.visitor(person);
+            Links.Reader reader = path -> open(path, visitor, twice -> again.add(person + " " + path + ": " + twice));
             for (String path : paths()) {
-                List<Statement> asked =
-                        Statements.of(() -> mvc.perform(get(path).with(visitor)).andReturn());
-                assertThat(asked).as(path).isNotEmpty();
-                // the engine reads each model when it is first needed, and the deployment with it
-                asked.stream()
-                        .filter(it -> !it.sql().contains("ACT_RE_DEPLOYMENT"))
-                        .collect(groupingBy(Function.identity(), counting()))
-                        .forEach((statement, times) -> {
-                            if (times > AT_MOST) {
-                                again.add("%s %s: %d times %s".formatted(person, path, times, statement));
-                            }
-                        });
+                reader.page(path);
             }
+            assertThat(links.follow(person, reader)).as(person).hasSizeGreaterThan(15);
         }
-
         assertThat(again).isEmpty();
+    }
+
+    private Optional<String> open(String path, RequestPostProcessor visitor, Consumer<String> again) throws Exception {
+        AtomicReference<MockHttpServletResponse> answer = new AtomicReference<>();
+        List<Statement> asked = Statements.of(() -> answer.getAndSet(
+                mvc.perform(get(URI.create(path)).with(visitor)).andReturn().getResponse()));
+        // the engine reads each model when it is first needed, and the deployment with it
+        asked.stream()
+                .filter(it -> !it.sql().contains("ACT_RE_DEPLOYMENT"))
+                .collect(groupingBy(Function.identity(), counting()))
+                .forEach((statement, times) -> {
+                    if (times > AT_MOST) {
+                        again.accept(times + " times " + statement);
+                    }
+                });
+        return answer.get().getStatus() == 200 ? Optional.of(answer.get().getContentAsString()) : Optional.empty();
     }
 
     /** A director has more of them than that. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.hito.platform.database.Among;
 import org.jspecify.annotations.Nullable;
@@ -49,8 +50,12 @@ class ContributionTable {
     }
 
     Optional<Contribution> find(UUID id) {
-        return jdbc.sql(SELECT + " WHERE id = ?").param(id).query(ROW).optional();
+        return ReadOnce.read(
+                new One(id),
+                () -> jdbc.sql(SELECT + " WHERE id = ?").param(id).query(ROW).optional());
     }
+
+    private record One(UUID id) {}
 
     /** Lets movements of the same contribution come one after another. */
     Optional<Contribution> locked(UUID id) {
@@ -67,8 +72,10 @@ class ContributionTable {
     }
 
     List<Contribution> ofProject(UUID project) {
-        return standing("project = ?", project);
+        return ReadOnce.read(new OfProject(project), () -> standing("project = ?", project));
     }
+
+    private record OfProject(UUID id) {}
 
     List<Contribution> ofOrganisation(UUID organisation) {
         return standing("organisation = ?", organisation);

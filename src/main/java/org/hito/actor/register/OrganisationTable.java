@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.form.FormOption;
 import org.hito.platform.PlainName;
+import org.hito.platform.ReadOnce;
 import org.hito.platform.StoredWord;
 import org.hito.platform.TaxId;
 import org.jspecify.annotations.Nullable;
@@ -42,11 +43,13 @@ class OrganisationTable {
     }
 
     Optional<Organisation> find(UUID id) {
-        return jdbc.sql("SELECT * FROM organisation WHERE id = ?")
+        return ReadOnce.read(new One(id), () -> jdbc.sql("SELECT * FROM organisation WHERE id = ?")
                 .param(id)
                 .query(OrganisationTable::row)
-                .optional();
+                .optional());
     }
+
+    private record One(UUID id) {}
 
     List<Organisation> all(Collection<UUID> ids) {
         return jdbc.sql("SELECT * FROM organisation WHERE id = ANY (?)")
@@ -180,11 +183,14 @@ class OrganisationTable {
 
     /** Initiatives in which it takes part. */
     List<UUID> initiatives(UUID organisation) {
-        return jdbc.sql("SELECT initiative FROM actor WHERE organisation = ? ORDER BY initiative")
+        return ReadOnce.read(new TakesPart(organisation), () -> jdbc.sql(
+                        "SELECT initiative FROM actor WHERE organisation = ? ORDER BY initiative")
                 .param(organisation)
                 .query(UUID.class)
-                .list();
+                .list());
     }
+
+    private record TakesPart(UUID organisation) {}
 
     /** An organisation as plain values, as the trail takes them. */
     static Map<String, @Nullable Object> facts(Organisation it) {

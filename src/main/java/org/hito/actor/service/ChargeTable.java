@@ -16,6 +16,7 @@ import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Team;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Cursor;
+import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -94,11 +95,13 @@ class ChargeTable {
     }
 
     Optional<Charge> find(UUID delivery) {
-        return asked("SELECT * FROM " + CHARGES + " WHERE id = :id")
+        return ReadOnce.read(new One(delivery), () -> asked("SELECT * FROM " + CHARGES + " WHERE id = :id")
                 .param("id", delivery)
                 .query(ROW)
-                .optional();
+                .optional());
     }
+
+    private record One(UUID delivery) {}
 
     Map<UUID, String> services(Collection<UUID> deliveries) {
         return jdbc

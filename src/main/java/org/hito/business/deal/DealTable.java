@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.hito.business.need.Contentment;
+import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -47,11 +48,13 @@ class DealTable {
 
     /** Newest first, as all that follow. */
     List<Deal> of(UUID encounter) {
-        return jdbc.sql(DEALS + " WHERE d.encounter = ?" + NEWEST)
+        return ReadOnce.read(new Of(encounter), () -> jdbc.sql(DEALS + " WHERE d.encounter = ?" + NEWEST)
                 .param(encounter)
                 .query(DEAL)
-                .list();
+                .list());
     }
+
+    private record Of(UUID encounter) {}
 
     List<Deal> ofInitiative(UUID initiative) {
         return jdbc.sql(DEALS + " WHERE e.initiative = ?" + NEWEST)
@@ -176,8 +179,13 @@ class DealTable {
     }
 
     private @Nullable UUID encounter(String sql, UUID id) {
-        return jdbc.sql(sql).param(id).query(UUID.class).optional().orElse(null);
+        return ReadOnce.read(
+                        new EncounterOf(sql, id),
+                        () -> jdbc.sql(sql).param(id).query(UUID.class).optional())
+                .orElse(null);
     }
+
+    private record EncounterOf(String sql, UUID id) {}
 
     void opinion(UUID question, Contentment content, Instant at) {
         jdbc.sql("INSERT INTO encounter_opinion (question, content, at) VALUES (?, ?, ?) ON CONFLICT DO NOTHING")

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -37,10 +38,15 @@ class GuestTable {
 
     /** By name. */
     List<Guest> of(UUID encounter) {
-        return jdbc.sql(SELECT + " WHERE g.encounter = ?" + ORDER).param(encounter).query(ROW).list().stream()
-                .sorted(Comparator.comparing((Guest it) -> it.firm().name().toLowerCase(java.util.Locale.ROOT)))
-                .toList();
+        return ReadOnce.read(
+                new Of(encounter),
+                () -> jdbc.sql(SELECT + " WHERE g.encounter = ?" + ORDER).param(encounter).query(ROW).list().stream()
+                        .sorted(Comparator.comparing(
+                                (Guest it) -> it.firm().name().toLowerCase(java.util.Locale.ROOT)))
+                        .toList());
     }
+
+    private record Of(UUID encounter) {}
 
     /** @param encounter that the firm was at, or invited to */
     record Visit(UUID encounter, Guest guest) {}

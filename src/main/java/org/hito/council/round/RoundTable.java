@@ -314,20 +314,24 @@ public class RoundTable implements RoundsUnderWay {
 
     private record Unseated(Round.Start start, Round.End end, Opened opened) {}
 
+    private record Rolls(List<UUID> rounds) {}
+
+    private Map<UUID, List<RollSeat>> rolls(List<UUID> rounds) {
+        Map<UUID, List<RollSeat>> rolls = new HashMap<>();
+        jdbc.sql(ROLL).param(rounds.toArray(UUID[]::new)).query(row -> {
+            rolls.computeIfAbsent(row.getObject("round", UUID.class), it -> new ArrayList<>())
+                    .add(SEAT.mapRow(row, 0));
+        });
+        return rolls;
+    }
+
     /** Seats are read once the rows of their rounds are, so that no reader ever needs two connections. */
     private List<Round> rounds(StatementSpec query) {
         List<Unseated> rows = query.query(
                         (row, n) -> new Unseated(START.mapRow(row, n), END.mapRow(row, n), OPENED.mapRow(row, n)))
                 .list();
-        Map<UUID, List<RollSeat>> rolls = new HashMap<>();
-        if (!rows.isEmpty()) {
-            jdbc.sql(ROLL)
-                    .param(rows.stream().map(it -> it.start().id()).toArray(UUID[]::new))
-                    .query(row -> {
-                        rolls.computeIfAbsent(row.getObject("round", UUID.class), it -> new ArrayList<>())
-                                .add(SEAT.mapRow(row, 0));
-                    });
-        }
+        List<UUID> ids = rows.stream().map(it -> it.start().id()).toList();
+        Map<UUID, List<RollSeat>> rolls = ids.isEmpty() ? Map.of() : ReadOnce.read(new Rolls(ids), () -> rolls(ids));
         Set<UUID> stillOpen = stillOpen(rolls.keySet());
         return rows.stream()
                 .map(it -> new Round(
@@ -341,11 +345,15 @@ public class RoundTable implements RoundsUnderWay {
 
     /** Those that take ballots today, while an earlier day is read. */
     private Set<UUID> stillOpen(Set<UUID> rounds) {
-        return PastMoment.read() == null || rounds.isEmpty()
-                ? Set.of()
-                : past.now(() -> jdbc.sql("SELECT id FROM council_round WHERE id = ANY (?) AND status = 'OPEN'")
-                        .param(rounds.toArray(UUID[]::new))
-                        .query(UUID.class)
-                        .set());
+        return ReadOnce.read(
+                new StillOpen(rounds),
+                () -> PastMoment.read() == null || rounds.isEmpty()
+                        ? Set.of()
+                        : past.now(() -> jdbc.sql("SELECT id FROM council_round WHERE id = ANY (?) AND status = 'OPEN'")
+                                .param(rounds.toArray(UUID[]::new))
+                                .query(UUID.class)
+                                .set()));
     }
+
+    private record StillOpen(Set<UUID> rounds) {}
 }

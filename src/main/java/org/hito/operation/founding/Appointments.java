@@ -4,6 +4,7 @@ import java.sql.Timestamp;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -22,11 +23,14 @@ public class Appointments {
 
     /** Newest first. */
     List<Appointment> of(UUID initiative) {
-        return jdbc.sql("SELECT * FROM operation_appointment WHERE initiative = ? ORDER BY recorded_at DESC, id")
+        return ReadOnce.read(new Of(initiative), () -> jdbc.sql(
+                        "SELECT * FROM operation_appointment WHERE initiative = ? ORDER BY recorded_at DESC, id")
                 .param(initiative)
                 .query(ROW)
-                .list();
+                .list());
     }
+
+    private record Of(UUID initiative) {}
 
     /** The one that counts. */
     public Optional<Appointment> last(UUID initiative) {

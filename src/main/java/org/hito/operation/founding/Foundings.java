@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.platform.NotFound;
+import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -34,11 +35,14 @@ public class Foundings {
     }
 
     List<Founding> of(UUID initiative) {
-        return jdbc.sql("SELECT * FROM operation_founding WHERE initiative = ? ORDER BY thing")
+        return ReadOnce.read(new Of(initiative), () -> jdbc.sql(
+                        "SELECT * FROM operation_founding WHERE initiative = ? ORDER BY thing")
                 .param(initiative)
                 .query(ROW)
-                .list();
+                .list());
     }
+
+    private record Of(UUID initiative) {}
 
     Optional<Founding> of(UUID initiative, Founded thing) {
         return of(initiative).stream().filter(it -> it.thing() == thing).findFirst();

@@ -5,7 +5,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -28,6 +30,12 @@ public class YearActions {
 
     /** By year; one without a plan is left out. */
     public Map<UUID, List<YearAction>> of(Collection<UUID> years) {
+        return ReadOnce.read(new Of(Set.copyOf(years)), () -> read(years));
+    }
+
+    private record Of(Set<UUID> years) {}
+
+    private Map<UUID, List<YearAction>> read(Collection<UUID> years) {
         Map<UUID, List<YearAction>> found = new HashMap<>();
         jdbc.sql("SELECT *, starts_on AS start, ends_on AS \"end\" FROM operation_action WHERE year = ANY (?)"
                         + " ORDER BY year, position")

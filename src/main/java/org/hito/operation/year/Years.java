@@ -49,11 +49,13 @@ public class Years {
 
     /** Newest first. */
     public List<Year> of(UUID initiative) {
-        return jdbc.sql(SELECT + "WHERE initiative = ? ORDER BY year DESC")
+        return ReadOnce.read(new Of(initiative), () -> jdbc.sql(SELECT + "WHERE initiative = ? ORDER BY year DESC")
                 .param(initiative)
                 .query(ROW)
-                .list();
+                .list());
     }
+
+    private record Of(UUID initiative) {}
 
     /** The last one of the same initiative before it. */
     public Optional<Year> before(Year year) {

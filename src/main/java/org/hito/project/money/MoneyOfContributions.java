@@ -16,6 +16,7 @@ import org.hito.actor.funding.Movement;
 import org.hito.actor.register.ActorKind;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Leave;
+import org.hito.platform.ReadOnce;
 import org.hito.platform.StateMoved;
 import org.hito.project.assessment.Assessments;
 import org.hito.project.register.Gate;
@@ -71,8 +72,10 @@ class MoneyOfContributions implements FundedProjects {
 
     @Override
     public boolean knows(UUID project) {
-        return repository.existsById(project);
+        return ReadOnce.read(new Known(project), () -> repository.existsById(project));
     }
+
+    private record Known(UUID project) {}
 
     @Override
     public void lock(UUID project) {

@@ -12,6 +12,7 @@ import org.hito.initiative.InitiativeChoice;
 import org.hito.initiative.InitiativeChoices;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
+import org.hito.platform.ReadOnce;
 import org.hito.platform.SearchWords;
 import org.hito.platform.StoredWord;
 import org.hito.platform.database.Among;
@@ -99,13 +100,17 @@ public class ProjectList {
 
     /** Of these, the ones that the acting person sees. */
     public Set<UUID> seen(Collection<UUID> projects) {
-        return projects.isEmpty()
-                ? Set.of()
-                : reached("SELECT p.id FROM project p", " AND " + Among.ids("p.id", "projects"))
-                        .param("projects", projects.toArray(UUID[]::new))
-                        .query(UUID.class)
-                        .set();
+        return ReadOnce.read(
+                new Seen(Set.copyOf(projects)),
+                () -> projects.isEmpty()
+                        ? Set.of()
+                        : reached("SELECT p.id FROM project p", " AND " + Among.ids("p.id", "projects"))
+                                .param("projects", projects.toArray(UUID[]::new))
+                                .query(UUID.class)
+                                .set());
     }
+
+    private record Seen(Set<UUID> projects) {}
 
     /** Those of them whose name has the word. */
     public List<UUID> called(String word, int limit) {

@@ -69,11 +69,14 @@ public class ProjectSheets implements FrozenPapers {
 
     /** Oldest first. */
     public List<ProjectSheet> of(UUID project) {
-        return jdbc.sql("SELECT * FROM project_sheet WHERE project = ? ORDER BY number")
-                .param(project)
-                .query(ROW)
-                .list();
+        return ReadOnce.read(
+                new Of(project), () -> jdbc.sql("SELECT * FROM project_sheet WHERE project = ? ORDER BY number")
+                        .param(project)
+                        .query(ROW)
+                        .list());
     }
+
+    private record Of(UUID project) {}
 
     /** Whether the advisers have been asked about the project at this gate. */
     public boolean ofGate(UUID project, Gate gate) {

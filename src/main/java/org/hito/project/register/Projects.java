@@ -38,6 +38,8 @@ public class Projects implements ProjectNames {
         return all(List.of(id)).stream().findFirst().orElseThrow(() -> new NotFound("problem.project-not-found"));
     }
 
+    private record One(UUID id) {}
+
     @Override
     public Map<UUID, String> names(Collection<UUID> ids) {
         return repository.named(ids).stream()
@@ -53,7 +55,8 @@ public class Projects implements ProjectNames {
     private record In(UUID initiative) {}
 
     public List<Project> all(Collection<UUID> ids) {
-        return whole.all(ids);
+        // long lists are not kept for the rest of the request
+        return ids.size() == 1 ? ReadOnce.all(ids, One::new, Project::id, whole::all) : whole.all(ids);
     }
 
     /** Names of what each of these working groups carries, in the order in which it was proposed. */

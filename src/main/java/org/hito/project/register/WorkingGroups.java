@@ -46,10 +46,17 @@ public class WorkingGroups implements GroupsOfPerson {
     }
 
     public Optional<WorkingGroup> find(@Nullable UUID id) {
-        return id == null
-                ? Optional.empty()
-                : jdbc.sql(GROUPS + " WHERE g.id = ?").param(id).query(ROW).optional();
+        return ReadOnce.read(
+                new One(id),
+                () -> id == null
+                        ? Optional.empty()
+                        : jdbc.sql(GROUPS + " WHERE g.id = ?")
+                                .param(id)
+                                .query(ROW)
+                                .optional());
     }
+
+    private record One(@Nullable UUID id) {}
 
     /** Those to which the person belongs today, whatever day is read: they open projects. */
     @Override

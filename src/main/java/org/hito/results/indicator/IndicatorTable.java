@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.platform.ReadOnce;
 import org.hito.platform.StoredWord;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -50,13 +51,15 @@ class IndicatorTable {
     }
 
     Optional<Indicator> find(UUID id) {
-        return jdbc
+        return ReadOnce.read(new One(id), () -> jdbc
                 .sql(SELECT + " WHERE i.id = ? ORDER BY s.number, t.by_day, t.position")
                 .param(id)
                 .query(IndicatorTable::read)
                 .stream()
-                .findFirst();
+                .findFirst());
     }
+
+    private record One(UUID id) {}
 
     /** The same while nobody else changes it or measures. */
     Optional<Indicator> locked(UUID id) {

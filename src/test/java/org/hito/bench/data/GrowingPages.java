@@ -1,5 +1,7 @@
 package org.hito.bench.data;
 
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,6 +112,8 @@ public final class GrowingPages {
                         ONE + "/enrolments",
                         ONE + "/dossier",
                         "/retention",
+                        "/people/{person}",
+                        ONE + "/diagram?at=" + LocalDate.now(ZoneOffset.UTC).minusDays(2),
                         ONE));
         pages.put(
                 "chair",

@@ -107,6 +107,10 @@ public final class LargeData {
                 .add(text(it, words, distinct.of(it, words))));
         try (Statement statement = database.createStatement()) {
             statement.execute("SET LOCAL session_replication_role = replica");
+            if (data != null) {
+                // an application that runs meanwhile takes up words, and asks for this table first
+                statement.execute("LOCK TABLE audit_word_until");
+            }
             List<String> indexes = whole && copies > MANY ? Indexes.drop(database) : List.of();
             for (Map.Entry<Table, List<Text>> table : tables.entrySet()) {
                 write(table.getKey(), table.getValue(), whole ? 0 : OF_ONE);

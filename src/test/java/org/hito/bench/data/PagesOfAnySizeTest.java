@@ -151,7 +151,6 @@ class PagesOfAnySizeTest {
     private Map<String, Asked> asked(JdbcTemplate server) throws Exception {
         // connections read their settings when they are opened
         pool.unwrap(HikariDataSource.class).getHikariPoolMXBean().softEvictConnections();
-        findWords(server);
         Map<String, Asked> asked = new LinkedHashMap<>();
         Map<String, RequestPostProcessor> visitors = new HashMap<>();
         for (GrowingPages.Page page : GrowingPages.in(server)) {
@@ -163,17 +162,6 @@ class PagesOfAnySizeTest {
             asked.put(page.name(), read(server));
         }
         return asked;
-    }
-
-    /** What is new is taken up by searches, a part at a time; but for what these leave themselves. */
-    private void findWords(JdbcTemplate server) throws Exception {
-        String left =
-                """
-                SELECT sum(s.seq - coalesce(u.seq, 0)) > 100 FROM audit_stream s LEFT JOIN audit_word_until u ON u.stream = s.name
-                """;
-        do {
-            open("/audit/search?words=xylofon", as.visitor("auditor"));
-        } while (Boolean.TRUE.equals(server.queryForObject(left, Boolean.class)));
     }
 
     private static Asked read(JdbcTemplate server) {
