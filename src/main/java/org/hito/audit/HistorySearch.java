@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.History.Place;
@@ -24,6 +25,9 @@ import org.springframework.stereotype.Component;
 /** Looks through all streams at once, newest first. Who may is asked by the caller, who knows what lies in them. */
 @Component
 public class HistorySearch {
+
+    /** What must not stand around a match. PostgreSQL is slow to look for it, so a row is first asked without. */
+    private static final Pattern AROUND = Pattern.compile("\\(\\?<?![^()]*\\)");
 
     /**
      * A word that somebody typed.
@@ -118,7 +122,9 @@ public class HistorySearch {
         List<String> otherwise = new ArrayList<>(at(finder, word.places()).toList());
         otherwise.add("w.words LIKE ANY (" + finder.texts(word.patterns()) + ")");
         if (word.exactly() != null) {
-            otherwise.add("w.words ~ " + finder.value(word.exactly()));
+            otherwise.add("w.words ~ %s AND w.words ~ %s"
+                    .formatted(
+                            finder.value(AROUND.matcher(word.exactly()).replaceAll("")), finder.value(word.exactly())));
         }
         finder.about(
                 Stream.concat(word.events().stream(), word.things().stream()).toList(), otherwise);

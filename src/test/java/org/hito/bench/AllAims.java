@@ -59,6 +59,7 @@ final class AllAims {
             }
             // last, for it leaves one person with the tasks of thousands of initiatives
             attempt("Two copies", this::twoCopies);
+            attempt("Two copies of the engine", this::twoEngines);
         }
         return failures;
     }
@@ -79,12 +80,39 @@ final class AllAims {
     /** Both are new, so that Java has translated as much of one as of the other. */
     private void twoCopies() throws Exception {
         try (Server first = copy("first");
-                Server second = copy("second")) {
-            Copies copies = new Copies(first, second);
-            copies.warm();
-            Quiet.await(small);
-            copies.measure(table);
+                Server second = copy("second");
+                Copies copies = Copies.ofHito(first, second)) {
+            Copies.Measured found = measure(copies);
+            table.add(Row.of(
+                    "completions by REST, " + Copies.CLIENTS + " clients, two copies of Hito beside one",
+                    found.both(),
+                    found.one(),
+                    Row::aSecond,
+                    Aim.atLeast(0.95),
+                    found.control()));
+            copies.noneTwice();
         }
+    }
+
+    private void twoEngines() throws Exception {
+        try (Server first = engineAgain(small);
+                Server second = engineAgain(small);
+                Copies copies = Copies.ofEngine(first, second)) {
+            Copies.Measured found = measure(copies);
+            table.note(String.format(
+                    Locale.ROOT,
+                    "Two copies of the engine's own interface complete %s, one %s: %.2f, A/A %.2f.",
+                    Row.aSecond(found.both()),
+                    Row.aSecond(found.one()),
+                    found.both() / found.one(),
+                    found.control()));
+        }
+    }
+
+    private Copies.Measured measure(Copies copies) throws Exception {
+        copies.warm();
+        Quiet.await(small);
+        return copies.measure();
     }
 
     private Server copy(String name) throws Exception {
@@ -143,11 +171,15 @@ final class AllAims {
                 Statement statement = superuser.createStatement()) {
             statement.execute("CREATE DATABASE engine");
         }
+        return engineAgain(data);
+    }
+
+    private static Server engineAgain(Path data) throws Exception {
         return Server.of(
                 EngineRest.class,
                 "/engine",
                 data.resolveSibling(data.getFileName() + "-engine.log"),
-                served.address("engine"));
+                new ServedDatabase(data).address("engine"));
     }
 
     void weight(Server server) throws IOException {

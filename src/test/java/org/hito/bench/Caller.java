@@ -14,14 +14,24 @@ final class Caller {
     private static final int OK = 200;
     private static final int CONFLICT = 409;
 
-    private final HttpClient client = HttpClient.newHttpClient();
+    private final HttpClient client;
     private final String base;
     private final String bearer;
 
     /** @param bearer what proves who calls, or nothing */
     Caller(Server server, String bearer) {
+        this(HttpClient.newHttpClient(), server, bearer);
+    }
+
+    private Caller(HttpClient client, Server server, String bearer) {
+        this.client = client;
         this.base = "http://127.0.0.1:" + server.port;
         this.bearer = bearer;
+    }
+
+    /** The same client at another copy. */
+    Caller at(Server server) {
+        return new Caller(client, server, bearer);
     }
 
     String get(String path) throws IOException, InterruptedException {

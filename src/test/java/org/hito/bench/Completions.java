@@ -19,16 +19,16 @@ import tools.jackson.databind.json.JsonMapper;
 final class Completions {
 
     private static final Aim AIM = Aim.atLeast(1);
+    private static final JsonMapper JSON = new JsonMapper();
     private static final int WARM = 20;
     private static final int TURNS = 11;
     private static final int EACH = 15;
-    private static final String TWO_SHORT =
+    static final String TWO_SHORT =
             "{\"variables\":{\"first\":{\"value\":\"one\",\"type\":\"String\"},\"second\":{\"value\":\"two\",\"type\":\"String\"}}}";
 
     private final ReadyTasks ready;
     private final Caller hito;
     private final Caller engine;
-    private final JsonMapper json = new JsonMapper();
     private String allFields = "";
     private int fields;
 
@@ -77,7 +77,7 @@ final class Completions {
             String body = task.body();
             if (allFields.isEmpty()) {
                 allFields = ready.variables(task.data());
-                fields = json.readTree(allFields).path("variables").size();
+                fields = JSON.readTree(allFields).path("variables").size();
             }
             work.add(() -> hito.post(task.path(), body));
         }
@@ -91,17 +91,22 @@ final class Completions {
         }
         List<Callable<String>> work = new ArrayList<>();
         for (int i = 0; i < clients * EACH; i++) {
-            String process = json.readTree(
-                            engine.post("/process-definition/key/" + EngineRest.PROCESS + "/start", "{}"))
-                    .path("id")
-                    .asString();
-            String task = json.readTree(engine.get("/task?processInstanceId=" + process))
-                    .get(0)
-                    .path("id")
-                    .asString();
-            work.add(() -> engine.post("/task/" + task + "/complete", withFields ? allFields : TWO_SHORT));
+            String path = readyIn(engine);
+            work.add(() -> engine.post(path, withFields ? allFields : TWO_SHORT));
         }
         return aSecond(threads, work);
+    }
+
+    /** Starts a process, and answers where its task is completed. */
+    static String readyIn(Caller engine) throws Exception {
+        String process = JSON.readTree(engine.post("/process-definition/key/" + EngineRest.PROCESS + "/start", "{}"))
+                .path("id")
+                .asString();
+        String task = JSON.readTree(engine.get("/task?processInstanceId=" + process))
+                .get(0)
+                .path("id")
+                .asString();
+        return "/task/" + task + "/complete";
     }
 
     static double aSecond(ExecutorService threads, List<Callable<String>> work) throws Exception {

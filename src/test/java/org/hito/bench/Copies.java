@@ -6,17 +6,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.hito.bench.Row.Aim;
 import org.hito.journey.ReadyTasks;
 import org.hito.journey.ReadyTasks.Ready;
 
-/** Two copies of the application on one database, which share its tasks, beside one of them alone on the same cores. */
-final class Copies {
+/** Two copies of a server on one database, which share its tasks, beside one of them alone on the same cores. */
+final class Copies implements AutoCloseable {
 
-    private static final int CLIENTS = 4;
+    static final int CLIENTS = 4;
+
     private static final int WARM = 30;
     private static final int TURNS = 51;
 
@@ -24,87 +25,109 @@ final class Copies {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
 
     private static final int EACH = 15;
+    private static final int SIDES = 3;
     private static final int CONTESTED = 20;
 
-    private static final int SIDES = 3;
+    /** What completes a task. */
+    private record Post(String path, String body) {}
 
-    private final Queue<Ready> prepared = new ArrayDeque<>();
-    private final ReadyTasks ready;
-    private final ReadyTasks bySecond;
+    /**
+     * Completions a second.
+     *
+     * @param control the second copy alone against the first alone
+     */
+    record Measured(double both, double one, double control) {}
+
+    private final ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
+    private final Queue<Post> prepared = new ArrayDeque<>();
     private final List<Caller> copies;
+    private final List<Callable<Post>> preparers;
 
-    Copies(Server first, Server second) {
-        this.ready = new ReadyTasks(first.port);
-        this.bySecond = new ReadyTasks(second.port);
-        this.copies = List.of(new Caller(first, ready.bearer()), new Caller(second, ready.bearer()));
+    private Copies(List<Caller> copies, List<Callable<Post>> preparers) {
+        this.copies = copies;
+        this.preparers = preparers;
+    }
+
+    static Copies ofHito(Server first, Server second) {
+        ReadyTasks ready = new ReadyTasks(first.port);
+        Caller caller = new Caller(first, ready.bearer());
+        return new Copies(
+                List.of(caller, caller.at(second)), List.of(inHito(ready), inHito(new ReadyTasks(second.port))));
+    }
+
+    private static Callable<Post> inHito(ReadyTasks ready) {
+        return () -> {
+            Ready task = ready.next();
+            return new Post(task.path(), task.body());
+        };
+    }
+
+    /** Of the engine's own interface: what a second process on the same cores costs anybody. */
+    static Copies ofEngine(Server first, Server second) {
+        Caller caller = new Caller(first, "");
+        List<Caller> copies = List.of(caller, caller.at(second));
+        return new Copies(copies, copies.stream().map(Copies::inEngine).toList());
+    }
+
+    private static Callable<Post> inEngine(Caller engine) {
+        return () -> new Post(Completions.readyIn(engine), Completions.TWO_SHORT);
     }
 
     void warm() throws Exception {
-        ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
-        try {
-            for (int i = 0; i < WARM; i++) {
-                alone(threads, 0);
-                alone(threads, 1);
-            }
-        } finally {
-            threads.shutdown();
+        for (int i = 0; i < WARM; i++) {
+            alone(0);
+            alone(1);
         }
     }
 
-    void measure(Table table) throws Exception {
-        ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
-        try {
-            double[] medians = Turns.medians(
-                    1,
-                    TURNS,
-                    PATIENCE,
-                    List.of(() -> complete(threads, copies), () -> alone(threads, 0), () -> alone(threads, 1)));
-            table.add(Row.of(
-                    "completions by REST, " + CLIENTS + " clients, two copies of Hito beside one",
-                    medians[0],
-                    (medians[1] + medians[2]) / 2,
-                    Row::aSecond,
-                    Aim.atLeast(0.95),
-                    medians[2] / medians[1]));
-            noneTwice(threads);
-        } finally {
-            threads.shutdown();
-        }
+    Measured measure() throws Exception {
+        double[] medians =
+                Turns.medians(1, TURNS, PATIENCE, List.of(() -> complete(copies), () -> alone(0), () -> alone(1)));
+        return new Measured(medians[0], (medians[1] + medians[2]) / 2, medians[2] / medians[1]);
     }
 
-    private double alone(ExecutorService threads, int copy) throws Exception {
-        return complete(threads, List.of(copies.get(copy)));
+    private double alone(int copy) throws Exception {
+        return complete(List.of(copies.get(copy)));
     }
 
-    private double complete(ExecutorService threads, List<Caller> callers) throws Exception {
+    /** Each client stays with one copy, as its connection does behind a balancer. */
+    private double complete(List<Caller> callers) throws Exception {
         if (prepared.isEmpty()) {
-            prepare(threads);
+            prepare();
         }
-        List<Callable<String>> work = new ArrayList<>();
+        Queue<Post> left = new ConcurrentLinkedQueue<>();
         for (int i = 0; i < CLIENTS * EACH; i++) {
-            Ready task = prepared.remove();
-            Caller caller = callers.get(i % callers.size());
-            work.add(() -> caller.post(task.path(), task.body()));
+            left.add(prepared.remove());
         }
-        return Completions.aSecond(threads, work);
+        List<Callable<String>> clients = new ArrayList<>();
+        for (int i = 0; i < CLIENTS; i++) {
+            Caller caller = callers.get(i % callers.size());
+            clients.add(() -> {
+                for (Post task = left.poll(); task != null; task = left.poll()) {
+                    caller.post(task.path(), task.body());
+                }
+                return "";
+            });
+        }
+        return Completions.aSecond(threads, clients) * EACH;
     }
 
     /** For all sides of a turn at once: preparing takes longer than completing, and the machine changes its pace meanwhile. */
-    private void prepare(ExecutorService threads) throws Exception {
-        List<Callable<Ready>> preparing = new ArrayList<>();
+    private void prepare() throws Exception {
+        List<Callable<Post>> preparing = new ArrayList<>();
         for (int i = 0; i < SIDES * CLIENTS * EACH; i++) {
             // both prepare, whoever completes
-            preparing.add((i / 2 % 2 == 0 ? ready : bySecond)::next);
+            preparing.add(preparers.get(i % preparers.size()));
         }
-        for (Future<Ready> task : threads.invokeAll(preparing)) {
+        for (Future<Post> task : threads.invokeAll(preparing)) {
             prepared.add(task.get());
         }
     }
 
     /** Both copies are asked for the same task at once. */
-    private void noneTwice(ExecutorService threads) throws Exception {
+    void noneTwice() throws Exception {
         for (int i = 0; i < CONTESTED; i++) {
-            Ready task = ready.next();
+            Post task = preparers.get(0).call();
             List<Callable<Boolean>> work = new ArrayList<>();
             copies.forEach(it -> work.add(() -> it.isTaken(task.path(), task.body())));
             int taken = 0;
@@ -115,5 +138,10 @@ final class Copies {
                 throw new IllegalStateException(task.path() + " was completed " + taken + " times by two copies");
             }
         }
+    }
+
+    @Override
+    public void close() {
+        threads.shutdown();
     }
 }

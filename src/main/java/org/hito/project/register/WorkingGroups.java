@@ -39,11 +39,14 @@ public class WorkingGroups implements GroupsOfPerson {
 
     /** By theme. */
     public List<WorkingGroup> of(UUID initiative) {
-        return jdbc.sql(GROUPS + " WHERE g.initiative = ? ORDER BY g.theme, g.id")
-                .param(initiative)
-                .query(ROW)
-                .list();
+        return ReadOnce.read(
+                new In(initiative), () -> jdbc.sql(GROUPS + " WHERE g.initiative = ? ORDER BY g.theme, g.id")
+                        .param(initiative)
+                        .query(ROW)
+                        .list());
     }
+
+    private record In(UUID initiative) {}
 
     public Optional<WorkingGroup> find(@Nullable UUID id) {
         return ReadOnce.read(

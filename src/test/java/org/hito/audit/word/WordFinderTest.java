@@ -1,0 +1,55 @@
+package org.hito.audit.word;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Each way of finding gives the newest, however many entries have a word and however long ago. */
+@HitoTest
+@Transactional
+class WordFinderTest {
+
+    private static final String STREAM = "words-of-a-test";
+
+    @Autowired
+    JdbcClient jdbc;
+
+    /** Of 8,000 entries the oldest have the word, or tell of the thing, in turn. */
+    @ParameterizedTest
+    @CsvSource({"0, 1", "2, 1", "40, 1", "5500, 1", "8000, 1", "0, 300", "2, 300", "5500, 300"})
+    void theNewestAreFound(int having, int ids) {
+        jdbc.sql(
+                        """
+                        INSERT INTO audit_word (stream, seq, at, event, words, about)
+                        SELECT :stream, n, timestamptz '1990-01-01' + n * interval '1 second', 'a.b',
+                          CASE WHEN n <= :having AND n % 2 = 0 THEN 'un xilofono' ELSE 'otro' END,
+                          CASE WHEN n <= :having AND n % 2 = 1 THEN ARRAY['a', 'thing'] ELSE ARRAY['a'] END
+                        FROM generate_series(1, 8000) n
+                        """)
+                .param("stream", STREAM)
+                .param("having", having)
+                .update();
+        WordFinder finder = new WordFinder();
+        finder.within("w.stream = " + finder.value(STREAM));
+        finder.about(
+                Stream.concat(Stream.of("thing"), IntStream.range(1, ids).mapToObj(it -> "other" + it))
+                        .toList(),
+                List.of("w.words LIKE ANY (" + finder.texts(List.of("%xilofono%")) + ")"));
+
+        assertThat(finder.newest(jdbc, 10))
+                .extracting(WordFinder.Found::seq)
+                .containsExactlyElementsOf(LongStream.iterate(having, it -> it > 0, it -> it - 1)
+                        .limit(10)
+                        .boxed()
+                        .toList());
+    }
+}
