@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.hito.bench.Links;
@@ -49,29 +48,43 @@ class AskedOnceTest {
         Links links = new Links();
         for (String person : List.of("auditor", "director", "chair", "council1")) {
             var visitor = as.visitor(person);
-            Links.Reader reader = path -> open(path, visitor, twice -> again.add(person + " " + path + ": " + twice));
             for (String path : paths()) {
-                reader.page(path);
+                Opened opened = open(path, visitor);
+                assertThat(opened.asked()).as(path).isNotEmpty();
+                again.addAll(opened.repeated(person + " " + path));
             }
+            Links.Reader reader = path -> {
+                Opened opened = open(path, visitor);
+                again.addAll(opened.repeated(person + " " + path));
+                return opened.page();
+            };
             assertThat(links.follow(person, reader)).as(person).hasSizeGreaterThan(15);
         }
         assertThat(again).isEmpty();
     }
 
-    private Optional<String> open(String path, RequestPostProcessor visitor, Consumer<String> again) throws Exception {
+    private record Opened(List<Statement> asked, Optional<String> page) {
+
+        /** The engine reads each model when it is first needed, and the deployment with it. */
+        List<String> repeated(String where) {
+            return asked.stream()
+                    .filter(it -> !it.sql().contains("ACT_RE_DEPLOYMENT"))
+                    .collect(groupingBy(Function.identity(), counting()))
+                    .entrySet()
+                    .stream()
+                    .filter(it -> it.getValue() > AT_MOST)
+                    .map(it -> "%s: %d times %s".formatted(where, it.getValue(), it.getKey()))
+                    .toList();
+        }
+    }
+
+    private Opened open(String path, RequestPostProcessor visitor) throws Exception {
         AtomicReference<MockHttpServletResponse> answer = new AtomicReference<>();
-        List<Statement> asked = Statements.of(() -> answer.getAndSet(
+        List<Statement> asked = Statements.of(() -> answer.set(
                 mvc.perform(get(URI.create(path)).with(visitor)).andReturn().getResponse()));
-        // the engine reads each model when it is first needed, and the deployment with it
-        asked.stream()
-                .filter(it -> !it.sql().contains("ACT_RE_DEPLOYMENT"))
-                .collect(groupingBy(Function.identity(), counting()))
-                .forEach((statement, times) -> {
-                    if (times > AT_MOST) {
-                        again.accept(times + " times " + statement);
-                    }
-                });
-        return answer.get().getStatus() == 200 ? Optional.of(answer.get().getContentAsString()) : Optional.empty();
+        return new Opened(
+                asked,
+                answer.get().getStatus() == 200 ? Optional.of(answer.get().getContentAsString()) : Optional.empty());
     }
 
     /** A director has more of them than that. */
