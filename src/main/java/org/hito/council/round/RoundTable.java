@@ -345,14 +345,15 @@ public class RoundTable implements RoundsUnderWay {
 
     /** Those that take ballots today, while an earlier day is read. */
     private Set<UUID> stillOpen(Set<UUID> rounds) {
+        if (PastMoment.read() == null || rounds.isEmpty()) {
+            return Set.of();
+        }
         return ReadOnce.read(
                 new StillOpen(rounds),
-                () -> PastMoment.read() == null || rounds.isEmpty()
-                        ? Set.of()
-                        : past.now(() -> jdbc.sql("SELECT id FROM council_round WHERE id = ANY (?) AND status = 'OPEN'")
-                                .param(rounds.toArray(UUID[]::new))
-                                .query(UUID.class)
-                                .set()));
+                () -> past.now(() -> jdbc.sql("SELECT id FROM council_round WHERE id = ANY (?) AND status = 'OPEN'")
+                        .param(rounds.toArray(UUID[]::new))
+                        .query(UUID.class)
+                        .set()));
     }
 
     private record StillOpen(Set<UUID> rounds) {}
