@@ -62,6 +62,9 @@ class TamperedDatabaseTest {
             (SELECT b.round FROM council_ballot b JOIN council_round r ON r.id = b.round
              WHERE b.vote = 'APPROVE' AND b.withdrawn_at IS NULL AND r.outcome = 'APPROVED' ORDER BY b.round LIMIT 1)""";
 
+    /** The last day at whose end a row said what it says, and well beyond it: what differs only around midnight is no difference. */
+    private static final String LAST_DAY = "((row_until - interval '1 hour') AT TIME ZONE 'America/Bogota')::date - 1";
+
     @Autowired
     RecordCheck records;
 
@@ -542,8 +545,9 @@ class TamperedDatabaseTest {
         String[] changed = asOwner(
                         List.of(
                                 """
-                                CREATE TABLE was AS SELECT ctid AS place, *, (row_until AT TIME ZONE 'America/Bogota')::date - 1 AS day
-                                FROM hito_was.council_round WHERE row_since < row_until - interval '2 days' ORDER BY row_until DESC LIMIT 1""",
+                                CREATE TABLE was AS SELECT ctid AS place, *, %s AS day
+                                FROM hito_was.council_round WHERE row_since < row_until - interval '2 days' ORDER BY row_until DESC LIMIT 1"""
+                                        .formatted(LAST_DAY),
                                 "ALTER TABLE hito_was.council_round DISABLE TRIGGER USER",
                                 "UPDATE hito_was.council_round SET text = text || '.' WHERE ctid = (SELECT place FROM was)"),
                         "SELECT id || ' ' || day FROM was")
@@ -575,8 +579,9 @@ class TamperedDatabaseTest {
         String[] changed = asOwner(
                         List.of(
                                 """
-                                CREATE TABLE was AS SELECT ctid AS place, *, (row_until AT TIME ZONE 'America/Bogota')::date - 1 AS day
-                                FROM hito_was.council_round WHERE row_since < row_until - interval '2 days' ORDER BY row_until LIMIT 1""",
+                                CREATE TABLE was AS SELECT ctid AS place, *, %s AS day
+                                FROM hito_was.council_round WHERE row_since < row_until - interval '2 days' ORDER BY row_until LIMIT 1"""
+                                        .formatted(LAST_DAY),
                                 "UPDATE hito_was.council_round SET text = text || '.' WHERE ctid = (SELECT place FROM was)"),
                         "SELECT id || ' ' || day FROM was")
                 .split(" ");
@@ -777,9 +782,10 @@ class TamperedDatabaseTest {
                         "UPDATE initiative SET status = 'IN_CREATION' WHERE id = (SELECT id FROM open)",
                         "DROP TABLE open",
                         """
-                        CREATE TABLE was AS SELECT ctid AS place, id, row_since, (row_until AT TIME ZONE 'America/Bogota')::date - 1 AS day
+                        CREATE TABLE was AS SELECT ctid AS place, id, row_since, %s AS day
                         FROM hito_was.initiative WHERE status = 'IN_CREATION' AND row_since < row_until - interval '2 days'
-                        ORDER BY row_until DESC LIMIT 1""",
+                        ORDER BY row_until DESC LIMIT 1"""
+                                .formatted(LAST_DAY),
                         "ALTER TABLE hito_was.initiative DISABLE TRIGGER USER",
                         "UPDATE hito_was.initiative SET status = 'CLOSED' WHERE ctid = (SELECT place FROM was)"),
                 "SELECT day FROM was");
