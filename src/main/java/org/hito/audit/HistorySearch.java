@@ -139,12 +139,13 @@ public class HistorySearch {
     /**
      * Entries with this fingerprint, or with a file that has it; the newest, if there are many.
      *
-     * @param beginning of it, hex
+     * @param beginning of it, hex: ten characters or more
      */
     public List<Place> withFingerprint(String beginning) {
         return jdbc.sql(
                         """
-                        SELECT e.stream, e.seq FROM audit_entry e
+                        SELECT e.stream, e.seq FROM (SELECT * FROM audit_entry
+                          WHERE audit_fingerprints(hash, leaf) @> ARRAY[left(:beginning, 10)] OFFSET 0) e
                         WHERE starts_with(encode(e.hash, 'hex'), :beginning) OR position('":"' || :beginning IN e.leaf) > 0
                         ORDER BY e.at DESC, e.stream, e.seq DESC LIMIT :limit
                         """)

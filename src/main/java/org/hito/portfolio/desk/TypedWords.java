@@ -95,12 +95,12 @@ class TypedWords {
 
     /** Entries that have it in their data, are of its history or of a vote by it or on it; what a person did is not about them. */
     Word about(UUID thing) {
-        Set<UUID> things = new HashSet<>();
-        if (accounts.find(thing).isEmpty()) {
-            things.add(thing);
-            things.addAll(matters.of(thing));
+        if (accounts.find(thing).isPresent()) {
+            return new Word(List.of("%" + thing + "%"), Set.of(), Set.of());
         }
-        return new Word(List.of("%" + thing + "%"), Set.of(), things);
+        Set<UUID> things = new HashSet<>(matters.of(thing));
+        things.add(thing);
+        return new Word(List.of(), Set.of(), things);
     }
 
     /**

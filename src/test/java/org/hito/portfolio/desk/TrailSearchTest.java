@@ -24,6 +24,7 @@ import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.MediaType;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.web.util.HtmlUtils;
@@ -37,6 +38,9 @@ class TrailSearchTest {
 
     @Autowired
     CreationScene scene;
+
+    @Autowired
+    JdbcClient jdbc;
 
     @Autowired
     MockMvc mvc;
@@ -128,6 +132,24 @@ class TrailSearchTest {
         assertThat(events(read(200, auditor, SEARCH + shown.group() + "&kind=council")))
                 .contains("council.item-submitted")
                 .allMatch(it -> it.startsWith("council."));
+    }
+
+    @Test
+    void the_fingerprint_of_a_file_finds_the_entry_that_rests_on_it_however_much_of_it_is_typed() {
+        Stage stage = scene.registered();
+        String file = scene.upload(stage);
+        UUID auditor = auditor();
+        String about = "&about=" + stage.initiative();
+        String whole = jdbc.sql("SELECT sha256 FROM document WHERE id = ?::uuid")
+                .param(file)
+                .query(String.class)
+                .single();
+
+        for (String typed : List.of(whole, whole.substring(0, 10), whole.substring(0, 11))) {
+            assertThat(events(read(200, auditor, SEARCH + typed + about))).contains("document.uploaded");
+        }
+        String another = whole.substring(0, 10) + (whole.charAt(10) == '0' ? '1' : '0');
+        assertThat(events(read(200, auditor, SEARCH + another + about))).isEmpty();
     }
 
     @Test
