@@ -15,6 +15,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class MemberRecords {
 
+    /** Matters whose votes a page can wait for. */
+    private static final int AT_ONCE = 300;
+
     private final JdbcClient jdbc;
     private final Bodies bodies;
     private final People people;
@@ -32,12 +35,27 @@ public class MemberRecords {
         return person.has(Role.AUDITOR) || bodies.chairedBy(person.id()).contains(body);
     }
 
-    /** Those who hold a seat today before the others, then in the order of the seats. */
-    public List<MemberRecord> of(UUID body) {
+    /** Whether the body has had so many matters that counting them takes more than a moment. */
+    public boolean takeLong(UUID body) {
+        mustSee(body);
+        return jdbc.sql(
+                        "SELECT count(*) > :most FROM (SELECT 1 FROM council_item WHERE body = :body LIMIT :most + 1) some_items")
+                .param("body", body)
+                .param("most", AT_ONCE)
+                .query(Boolean.class)
+                .single();
+    }
+
+    private void mustSee(UUID body) {
         bodies.get(body);
         if (!open(body)) {
             throw new NotAllowed("problem.members-not-visible");
         }
+    }
+
+    /** Those who hold a seat today before the others, then in the order of the seats. */
+    public List<MemberRecord> of(UUID body) {
+        mustSee(body);
         return jdbc.sql(
                         """
                         WITH called AS (

@@ -39,6 +39,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** The register of decisions and the record of members, by everybody who may and may not read them. */
 @HitoTest
@@ -82,6 +84,9 @@ class DecisionRegisterTest {
 
     @Autowired
     JdbcClient jdbc;
+
+    @Autowired
+    PlatformTransactionManager transactions;
 
     @Autowired
     MockMvc mvc;
@@ -404,6 +409,32 @@ class DecisionRegisterTest {
         assertThat(page(members.get(1), "/bodies/" + council.body())).doesNotContain("/members");
         assertThat(page(council.chair(), "/bodies/" + council.body() + "/members"))
                 .contains("Registro de cada miembro", "1 ya resuelta");
+    }
+
+    @Test
+    void says_that_it_is_counting_where_a_body_has_had_hundreds_of_matters() {
+        Before council = decided(3, Vote.APPROVE);
+        String path = "/bodies/" + council.body() + "/members";
+        // no history tells of these copies, so nobody else may find them
+        new TransactionTemplate(transactions).executeWithoutResult(status -> {
+            status.setRollbackOnly();
+            jdbc.sql(
+                            """
+                            INSERT INTO council_item (id, body, kind, submission, title, text, papers, parties, submitter, submitted_at)
+                            SELECT gen_random_uuid(), body, kind, submission, title, text, papers, parties, submitter, submitted_at
+                            FROM council_item, generate_series(1, 300) WHERE id = ?
+                            """)
+                    .param(council.item())
+                    .update();
+
+            assertThat(page(council.chair(), path))
+                    .contains("Se están contando", "<progress", "hx-get=\"" + path + "?whole=true\"")
+                    .doesNotContain("<table");
+            assertThat(page(council.chair(), path + "?whole=true"))
+                    .contains("<table")
+                    .doesNotContain("Se están contando");
+        });
+        assertThat(page(council.chair(), path)).contains("<table").doesNotContain("Se están contando");
     }
 
     private Before decided(int members, Vote vote) {

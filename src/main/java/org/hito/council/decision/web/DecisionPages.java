@@ -128,10 +128,11 @@ class DecisionPages {
         });
     }
 
+    /** @param whole whether the reader waits for the count, however long it takes */
     @GetMapping("/bodies/{id}/members")
-    String members(@PathVariable String id, Model model) {
+    String members(@PathVariable String id, @RequestParam(defaultValue = "false") boolean whole, Model model) {
         UUID body = Ids.of(id, "problem.body-not-found");
-        model.addAttribute("members", memberViews.of(members.of(body)));
+        model.addAttribute("members", !whole && members.takeLong(body) ? null : memberViews.of(members.of(body)));
         model.addAttribute("body", bodies.get(body));
         return "council/members";
     }
