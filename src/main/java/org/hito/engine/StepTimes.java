@@ -51,8 +51,17 @@ public class StepTimes {
                    ORDER BY a.reached, a.id LIMIT :limit)) stay) a
             """;
 
-    private static final String WITH_ROOT =
-            " JOIN engine_process p ON p.id = a.process JOIN engine_process root ON root.id = p.root";
+    /** Looks up the life of each of the few that are shown; a join would read all processes of an earlier day. */
+    private static final String LONGEST =
+            """
+            WITH a AS MATERIALIZED (SELECT a.* %1$s %2$s),
+              p AS MATERIALIZED (SELECT id, root FROM engine_process WHERE id = ANY (ARRAY(SELECT process FROM a))),
+              root AS MATERIALIZED (SELECT id, key, about FROM engine_process WHERE id = ANY (ARRAY(SELECT root FROM p)))
+            SELECT a.element, a.process, root.key AS root, root.about AS key, a.reached, a.gone
+            FROM a JOIN p ON p.id = a.process JOIN root ON root.id = p.root %2$s
+            """;
+
+    private static final String LONGEST_FIRST = "ORDER BY coalesce(a.gone, :now) - a.reached DESC, a.id LIMIT :limit";
 
     private static final String OF_STEP = " AND a.element = :element";
 
@@ -114,11 +123,9 @@ public class StepTimes {
             String process, @Nullable String element, @Nullable Collection<String> keys, Instant now, int limit) {
         String ofStep = element == null ? "" : OF_STEP;
         var asked = asked(
-                        "SELECT a.element, a.process, root.key AS root, root.about AS key, a.reached, a.gone"
-                                + (keys == null
-                                        ? LONGEST_OF_EACH.formatted(AWAITED, ofStep) + WITH_ROOT
-                                        : AWAITED.replace(" WHERE ", WITH_ROOT + " WHERE ") + OF_KEYS + ofStep)
-                                + " ORDER BY coalesce(a.gone, :now) - a.reached DESC, a.id LIMIT :limit",
+                        LONGEST.formatted(
+                                keys == null ? LONGEST_OF_EACH.formatted(AWAITED, ofStep) : AWAITED + OF_KEYS + ofStep,
+                                LONGEST_FIRST),
                         process,
                         keys)
                 .param("now", Timestamp.from(now))

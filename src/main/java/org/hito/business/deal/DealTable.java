@@ -4,6 +4,7 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import org.hito.actor.register.LivingOrganisation;
 import org.hito.business.need.Contentment;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
@@ -24,18 +25,16 @@ class DealTable {
             SELECT d.id, d.encounter, s.id AS seller_id, s.name AS seller_name, b.id AS buyer_id, coalesce(b.name, d.buyer_name) AS buyer_name,
               d.what, d.amount, d.currency, d.day, d.question IS NOT NULL AS by_firm, d.at
             FROM encounter_deal d JOIN encounter e ON e.id = d.encounter
-            JOIN organisation o ON o.id = d.seller JOIN organisation s ON s.id = coalesce(o.merged_into, o.id)
-            LEFT JOIN organisation p ON p.id = d.buyer LEFT JOIN organisation b ON b.id = coalesce(p.merged_into, p.id)
-            """;
+            """
+                    + LivingOrganisation.join("s", "d.seller") + "LEFT " + LivingOrganisation.join("b", "d.buyer");
     private static final String NEWEST = " ORDER BY d.day DESC, d.at DESC, d.id";
 
     private static final String CONTACTS =
             """
             SELECT c.id, f.id AS firm_id, f.name AS firm_name, b.id AS other_id, coalesce(b.name, c.other_name) AS other_name, c.agreed, c.at
             FROM encounter_contact c
-            JOIN organisation o ON o.id = c.firm JOIN organisation f ON f.id = coalesce(o.merged_into, o.id)
-            LEFT JOIN organisation p ON p.id = c.other LEFT JOIN organisation b ON b.id = coalesce(p.merged_into, p.id)
-            """;
+            """
+                    + LivingOrganisation.join("f", "c.firm") + "LEFT " + LivingOrganisation.join("b", "c.other");
 
     private final JdbcClient jdbc;
 

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.actor.register.LivingOrganisation;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +23,9 @@ class GuestTable {
     private static final String SELECT =
             """
             SELECT DISTINCT ON (g.encounter, f.id) g.*, f.id AS firm_id, f.name AS firm_name
-            FROM encounter_guest g JOIN organisation o ON o.id = g.firm JOIN organisation f ON f.id = coalesce(o.merged_into, o.id)
-            """;
+            FROM encounter_guest g
+            """
+                    + LivingOrganisation.join("f", "g.firm");
     private static final String ORDER =
             " ORDER BY g.encounter, f.id, g.came DESC NULLS LAST, g.answered_at DESC NULLS LAST";
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.hito.actor.register.LivingOrganisation;
 import org.hito.business.need.Need;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -29,10 +30,9 @@ class MeetingTable {
                         """
                         SELECT a.id AS one_id, a.name AS one_name, b.id AS other_id, b.name AS other_name, m.why
                         FROM encounter_meeting m
-                        JOIN organisation o ON o.id = m.one JOIN organisation a ON a.id = coalesce(o.merged_into, o.id)
-                        JOIN organisation p ON p.id = m.other JOIN organisation b ON b.id = coalesce(p.merged_into, p.id)
-                        WHERE m.encounter = ? AND a.id <> b.id ORDER BY m.position
-                        """)
+                        """
+                                + LivingOrganisation.join("a", "m.one") + LivingOrganisation.join("b", "m.other")
+                                + "WHERE m.encounter = ? AND a.id <> b.id ORDER BY m.position")
                 .param(encounter)
                 .query(ROW)
                 .list();

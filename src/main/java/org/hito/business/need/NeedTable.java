@@ -16,6 +16,7 @@ class NeedTable {
 
     private static final Rows<Need> ROW = Rows.of(Need.class);
 
+    /** Names are looked up one by one: joins would read all that there was on an earlier day. */
     private static final String SELECT =
             """
             SELECT * FROM (
@@ -25,11 +26,11 @@ class NeedTable {
                 t.content AS answer_outcome_content, t.at AS answer_outcome_at,
                 CASE WHEN a.id IS NULL THEN 'OPEN' WHEN a.kind = 'NOTHING' THEN 'NOT_ANSWERED' ELSE 'ANSWERED' END AS standing
               FROM business_need n
-              LEFT JOIN organisation o ON o.id = n.organisation
+              LEFT JOIN LATERAL (SELECT id, name FROM organisation WHERE id = n.organisation OFFSET 0) o ON true
               LEFT JOIN LATERAL (SELECT * FROM business_answer WHERE need = n.id ORDER BY at DESC, id LIMIT 1) a ON true
-              LEFT JOIN cluster_service s ON s.id = a.service
-              LEFT JOIN project p ON p.id = a.project
-              LEFT JOIN encounter e ON e.id = a.encounter
+              LEFT JOIN LATERAL (SELECT name FROM cluster_service WHERE id = a.service OFFSET 0) s ON true
+              LEFT JOIN LATERAL (SELECT name FROM project WHERE id = a.project OFFSET 0) p ON true
+              LEFT JOIN LATERAL (SELECT name FROM encounter WHERE id = a.encounter OFFSET 0) e ON true
               LEFT JOIN business_outcome t ON t.answer = a.id
             ) n
             """;

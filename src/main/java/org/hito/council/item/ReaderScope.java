@@ -45,17 +45,20 @@ public class ReaderScope {
             """
                     .formatted(ROLL);
 
-    /** Any of the ways by which {@link #over} finds something: for whoever has none, as administrators, no list is gone through. */
+    /**
+     * Any of the ways by which {@link #over} finds something: for whoever has none, as administrators, no list is gone through. Rolls are
+     * asked in the order of an index: they name so few people that PostgreSQL would read them all in the hope of an early hit.
+     */
     private static final String RELATED =
             """
-            SELECT EXISTS (SELECT 1 FROM %s t WHERE t.person = :person)
+            SELECT EXISTS (SELECT 1 FROM %1$s t WHERE t.person = :person)
               OR EXISTS (SELECT 1 FROM initiative WHERE body = ANY (:bodies))
               OR EXISTS (SELECT 1 FROM council_item WHERE initiative IS NULL AND body = ANY (:bodies))
               OR EXISTS (SELECT 1 FROM council_session WHERE :person IN (secretary, convened_by))
-              OR EXISTS (SELECT 1 FROM council_round_seat WHERE holder = :person)
-              OR EXISTS (SELECT 1 FROM council_round_seat WHERE substitute = :person)
+              OR (SELECT holder = :person FROM %2$s WHERE holder >= :person ORDER BY holder LIMIT 1) IS TRUE
+              OR (SELECT substitute = :person FROM %2$s WHERE substitute >= :person ORDER BY substitute LIMIT 1) IS TRUE
             """
-                    .formatted(Team.TODAY);
+                    .formatted(Team.TODAY, ROLL);
 
     /** Whether {@link #over} finds anything at all, for statements that ask of one row after the other. */
     public static final String ANY = "(:everything OR :related)";
