@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
+import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -29,8 +30,11 @@ public class MinutesOfVote {
         this.votes = votes;
     }
 
-    /** How many votes in writing of that body the reader can have minutes written of. */
+    /** How many votes in writing of that body the reader can have minutes written of; none on an earlier day, where nobody writes. */
     public long untold(UUID body) {
+        if (PastMoment.read() != null) {
+            return 0;
+        }
         return votes.waiting().stream()
                 .filter(it -> it.item().body().equals(body))
                 .count();

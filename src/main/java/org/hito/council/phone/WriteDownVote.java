@@ -74,8 +74,7 @@ public class WriteDownVote implements RoundAct {
     private boolean keeps(Round round, UUID person) {
         return round.seatFor(person).isEmpty()
                 && (access.keeps(round.item(), person)
-                        || sessions.secretaries(round.item().body()).stream()
-                                .anyMatch(it -> it.id().equals(person)));
+                        || sessions.canKeep(person, round.item().body()));
     }
 
     /** Seats that may vote and have not. */

@@ -125,6 +125,12 @@ public class SessionAccess {
         return own.isEmpty() ? all : own;
     }
 
+    /** Whether the person is one of {@link #secretaries}; for others than secretaries nobody is looked up. */
+    public boolean canKeep(UUID person, UUID body) {
+        return people.having(Role.SECRETARY).stream().anyMatch(it -> it.id().equals(person))
+                && secretaries(body).stream().anyMatch(it -> it.id().equals(person));
+    }
+
     /** Bodies whose sessions the person sees for the part taken in what they decide. */
     public Set<UUID> keptBy(UUID person) {
         return table.keptBy(person);

@@ -257,6 +257,9 @@ class OrganisationPages {
 
     /** Those that another name would make it look like; what looks alike already was asked when it came. */
     private List<Warning> newlyLike(Organisation organisation, String name) {
+        if (name.equals(organisation.name())) {
+            return List.of();
+        }
         List<Organisation> before = organisations.similar(organisation);
         return organisations.similar(name).stream()
                 .filter(it -> !it.id().equals(organisation.id()) && !before.contains(it))

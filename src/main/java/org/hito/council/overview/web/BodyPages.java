@@ -30,6 +30,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.initiative.InitiativeChoices;
 import org.hito.platform.Ids;
+import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -127,7 +128,7 @@ class BodyPages {
                 "sessions",
                 sessions.page(new SessionList.Filter(body, null), null, SESSIONS)
                         .items());
-        model.addAttribute("convenes", sessionAccess.convenes(bodies.get(body)));
+        model.addAttribute("convenes", PastMoment.read() == null && sessionAccess.convenes(bodies.get(body)));
         model.addAttribute("rules", views.rules(body));
         model.addAttribute("quorumBys", QuorumBy.values());
         model.addAttribute("waivedBys", WaivedBy.values());
