@@ -11,15 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.hito.audit.Stream;
 import org.hito.audit.TrailedRecords.Row;
 import org.hito.audit.TrailedRecords.Rows;
 import org.hito.audit.TrailedRecords.Share;
+import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
-import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -39,6 +40,9 @@ public class TrailedRows {
     private final JdbcClient jdbc;
     private final JsonMapper json;
 
+    /** By query, because kinds are made anew for each comparison. */
+    private final Map<String, Boolean> withInitiatives = new ConcurrentHashMap<>();
+
     TrailedRows(JdbcClient jdbc, JsonMapper json) {
         this.jdbc = jdbc;
         this.json = json.rebuild()
@@ -56,7 +60,20 @@ public class TrailedRows {
 
     /** @param derive puts what no query can tell beside the values that it was made of */
     public Rows of(String page, String thing, String query, Consumer<Map<String, @Nullable Object>> derive) {
-        return new Queried(page, thing, "SELECT * FROM (" + query + ") it", derive);
+        return new Queried(page, thing, query, derive);
+    }
+
+    /**
+     * Of records that their page does not show and only tells the differences of: as of an earlier day it tells those that the last look at
+     * that day found, and does not wait for a new one.
+     */
+    public Rows unshown(String page, String thing, String query, Consumer<Map<String, @Nullable Object>> derive) {
+        return new Queried(page, thing, query, derive) {
+            @Override
+            public boolean areOn(String path) {
+                return PastMoment.read() == null && super.areOn(path);
+            }
+        };
     }
 
     /** Derives a list of moments as entries tell them, not as the database writes JSON. */
@@ -87,19 +104,17 @@ public class TrailedRows {
         }
     }
 
-    private final class Queried implements Rows {
+    private class Queried implements Rows {
 
         private final PagePath page;
         private final String thing;
         private final String query;
         private final Consumer<Map<String, @Nullable Object>> derive;
-        /** Asked of the database once. */
-        private final SingletonSupplier<Boolean> tellsInitiatives = SingletonSupplier.of(this::hasInitiatives);
 
         Queried(String page, String thing, String query, Consumer<Map<String, @Nullable Object>> derive) {
             this.page = new PagePath(page);
             this.thing = thing;
-            this.query = query;
+            this.query = "SELECT * FROM (" + query + ") it";
             this.derive = derive;
         }
 
@@ -128,16 +143,22 @@ public class TrailedRows {
             if (initiatives.length < histories.size()) {
                 return Rows.super.of(histories);
             }
-            return tellsInitiatives.obtain()
-                    ? read(jdbc.sql(query + " WHERE it." + INITIATIVE + " = ANY (?)")
-                            .param(initiatives))
-                    : List.of();
+            if (!tellsInitiatives()) {
+                return List.of();
+            }
+            // PostgreSQL keeps its plan for one id, and makes a new one for each array
+            return read(
+                    initiatives.length == 1
+                            ? jdbc.sql(query + " WHERE it." + INITIATIVE + " = ?")
+                                    .param(initiatives[0])
+                            : jdbc.sql(query + " WHERE it." + INITIATIVE + " = ANY (?)")
+                                    .param(initiatives));
         }
 
         /** The ids are written out: a plan for any two of them would expect a handful of rows between. */
         @Override
         public List<Row> of(Share share) {
-            if (!tellsInitiatives.obtain()) {
+            if (!tellsInitiatives()) {
                 return share.initiatives() ? List.of() : all();
             }
             return share.initiatives()
@@ -145,6 +166,15 @@ public class TrailedRows {
                             + " WHERE CAST(it.initiative AS uuid) >= '%s' AND CAST(it.initiative AS uuid) < '%s'"
                                     .formatted(share.from(), share.until())))
                     : read(jdbc.sql(query + " WHERE it.initiative IS NULL"));
+        }
+
+        private boolean tellsInitiatives() {
+            Boolean known = withInitiatives.get(query);
+            if (known == null) {
+                known = hasInitiatives();
+                withInitiatives.put(query, known);
+            }
+            return known;
         }
 
         private boolean hasInitiatives() {

@@ -309,20 +309,24 @@ class CouncilRecords implements TrailedRecords {
                         .alwaysEntered(),
                 items(
                         List.of(PAPERS),
-                        "/rounds/{id}",
-                        ROUND,
-                        "SELECT r.id AS round, i.id AS item, i.papers AS \"papers:json\", " + AS_ASKED
-                                + "i.initiative, i.body"
-                                + OF_ROUND),
+                        rows.of(
+                                "/rounds/{id}",
+                                ROUND,
+                                "SELECT r.id AS round, i.id AS item, i.papers AS \"papers:json\", " + AS_ASKED
+                                        + "i.initiative, i.body"
+                                        + OF_ROUND,
+                                CouncilRecords::ownPapers)),
                 items(
                         List.of("title", PAPERS),
-                        "/bodies/{id}",
-                        "body",
-                        """
+                        rows.unshown(
+                                "/bodies/{id}",
+                                "body",
+                                """
                         SELECT i.id AS item, i.title, i.papers AS "papers:json", %s i.initiative, i.body FROM council_item i
                         WHERE i.id IN (SELECT id FROM council_item its WHERE NOT EXISTS (SELECT 1 FROM council_round r WHERE r.item = its.id))
                         """
-                                .formatted(AS_ASKED)),
+                                        .formatted(AS_ASKED),
+                                CouncilRecords::ownPapers)),
                 new Kind(
                         "question",
                         Set.of(SUBMITTED, SECRET_ASKED, "council.open-vote-asked"),
@@ -357,14 +361,18 @@ class CouncilRecords implements TrailedRecords {
     }
 
     /** Each round on an item shows it, whose first entry tells the title again, and the body one that waits for its first. */
-    private Kind items(List<String> fields, String page, String thing, String query) {
+    private static void ownPapers(Map<String, @Nullable Object> item) {
+        item.put(PAPERS, OwnPapers.kept(item.get(PAPERS)));
+    }
+
+    private static Kind items(List<String> fields, Rows asked) {
         return new Kind(
                         "question",
                         Set.of(SUBMITTED),
                         List.of("item"),
                         Stream.concat(fields.stream(), ASKED.stream()).toList(),
                         COPY,
-                        rows.of(page, thing, query, item -> item.put(PAPERS, OwnPapers.kept(item.get(PAPERS)))))
+                        asked)
                 .since(PAPERS)
                 .since(ASKED.toArray(String[]::new));
     }
