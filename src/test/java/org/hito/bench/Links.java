@@ -39,11 +39,23 @@ public final class Links {
 
     private final Map<String, Integer> opened = new HashMap<>();
 
+    private final List<String> first;
+
+    /** From the start pages on. */
+    public Links() {
+        this(List.of("/", "/public"));
+    }
+
+    /** @param first pages from which links are followed: of each kind the one is opened that lies nearest to them */
+    public Links(List<String> first) {
+        this.first = first;
+    }
+
     /** One page of each kind that the reader comes to, also as it stood some days ago. */
     public List<Page> follow(String name, Reader reader) throws Exception {
         List<Page> found = new ArrayList<>();
         Set<String> kinds = new HashSet<>();
-        Queue<String> ahead = new ArrayDeque<>(List.of("/", "/public"));
+        Queue<String> ahead = new ArrayDeque<>(first);
         while (!ahead.isEmpty()) {
             String path = ahead.remove();
             String kind = kind(path);

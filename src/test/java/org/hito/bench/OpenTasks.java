@@ -25,6 +25,7 @@ final class OpenTasks {
     private static final String OURS = "/api/tasks?limit=25";
     private static final String NONE = "/api/tasks?initiative=" + new UUID(0, 0);
     private static final String WHO_ASKS = "/api/me";
+    private static final String ALIVE = "/actuator/health/liveness";
     private static final String THEIRS = "/task?maxResults=25&assignee=" + EngineRest.ASSIGNEE;
 
     /** A director's, for the copies are to be the same person's. */
@@ -92,6 +93,7 @@ final class OpenTasks {
     static void measure(Table table, Server few, Server many, List<Server> engines) throws Exception {
         Caller hitoFew = new Caller(few, new ReadyTasks(few.port).bearer());
         Caller hitoMany = new Caller(many, new ReadyTasks(many.port).bearer());
+        Caller nobody = new Caller(many, "");
         Caller engineFew = new Caller(engines.get(0), "");
         Caller engineMany = new Caller(engines.get(1), "");
         double[] medians = Turns.medians(
@@ -104,7 +106,9 @@ final class OpenTasks {
                         () -> took(engineMany, THEIRS),
                         () -> took(hitoFew, OURS),
                         () -> took(hitoFew, WHO_ASKS),
-                        () -> took(hitoFew, NONE)));
+                        () -> took(hitoFew, NONE),
+                        () -> took(hitoMany, NONE),
+                        () -> took(nobody, ALIVE)));
         double control = medians[4] / medians[0];
         table.add(Row.of(
                 "my tasks of %,d open, beside the engine's".formatted(FEW),
@@ -127,8 +131,13 @@ final class OpenTasks {
                 Row::millis,
                 Aim.atMost(1.3),
                 control));
-        table.note("In the same turns, telling a token who it is took %s, and a list without a task %s."
-                .formatted(Row.millis(medians[5]), Row.millis(medians[6])));
+        table.note(
+                "In the same turns, telling a token who it is took %s, and a list without a task %s; with the large data that list took %s, and an answer that asks nobody who they are %s."
+                        .formatted(
+                                Row.millis(medians[5]),
+                                Row.millis(medians[6]),
+                                Row.millis(medians[7]),
+                                Row.millis(medians[8])));
     }
 
     private static double took(Caller caller, String path) throws Exception {

@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,6 +41,9 @@ final class SlowestPage {
     private static final Set<String> THEN =
             Set.of("director /initiatives/{one}", "director /bodies/{council}", "auditor /initiatives/{one}/dossier");
 
+    /** Links are followed from these as well: behind others of their kind less lies, and some kinds of pages are missing. */
+    private static final Set<String> LARGEST = Set.of("director /initiatives/{one}", "director /bodies/{council}");
+
     /** No link leads to what people type: words that many have, and that none has. */
     private static final List<Page> TYPED = Stream.of(
                     "director /decisions?q=energia",
@@ -65,22 +69,29 @@ final class SlowestPage {
         List.copyOf(pages).stream()
                 .filter(it -> THEN.contains(it.name()))
                 .forEach(it -> pages.add(new Page(it.reader(), it.name() + AT, it.path() + earlier())));
+        List<String> largest = pages.stream()
+                .filter(it -> LARGEST.contains(it.name()))
+                .map(Page::path)
+                .toList();
         pages.addAll(TYPED);
         Map<String, Person> readers = new HashMap<>();
-        Links links = new Links();
+        List<Links> ways = List.of(new Links(), new Links(largest));
         for (String name : READERS) {
             readers.put(name, new Person(large, name));
-            pages.addAll(links.follow(name, readers.get(name)::page));
+            for (Links links : ways) {
+                pages.addAll(links.follow(name, readers.get(name)::page));
+            }
         }
         Map<String, Double> took = new HashMap<>();
-        for (Page page : pages) {
+        for (Page page : new LinkedHashSet<>(pages)) {
             if (!ON_DEMAND.contains(page.path())) {
                 took.merge(page.name(), median(readers.get(page.reader()), page.path()), Math::max);
             }
         }
+        long late = took.values().stream().filter(it -> it > AT_ONCE).count();
         List<Map.Entry<String, Double>> slowest = took.entrySet().stream()
                 .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
-                .limit(NAMED)
+                .limit(Math.max(NAMED, late))
                 .toList();
         table.add(Row.of(
                 "the slowest of %d pages with the large data".formatted(took.size()),
@@ -91,7 +102,7 @@ final class SlowestPage {
                 0));
         table.note(slowest.stream()
                 .map(it -> it.getKey() + " " + Row.millis(it.getValue()))
-                .collect(Collectors.joining(", ", "The slowest pages: ", ".")));
+                .collect(Collectors.joining(", ", late + " take longer than the aim. The slowest pages: ", ".")));
     }
 
     /** A page that takes less than half the aim at a first glance is not among the slowest. */

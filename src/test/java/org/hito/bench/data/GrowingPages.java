@@ -52,6 +52,7 @@ public final class GrowingPages {
     }
 
     private static Map<String, List<String>> pages() {
+        String then = "at=" + LocalDate.now(ZoneOffset.UTC).minusDays(2);
         Map<String, List<String>> pages = new LinkedHashMap<>();
         pages.put(
                 "director",
@@ -99,6 +100,7 @@ public final class GrowingPages {
                         "/audit/times",
                         "/audit/times/cases",
                         "/audit/search?words=xylofon",
+                        "/audit/search?words=0123456789abcdef",
                         // waits until all histories are looked through, which the next ones need
                         "/audit/clues.json?clue=SAME_FIRM",
                         "/audit/clues?clue=SAME_FIRM",
@@ -113,7 +115,11 @@ public final class GrowingPages {
                         ONE + "/dossier",
                         "/retention",
                         "/people/{person}",
-                        ONE + "/diagram?at=" + LocalDate.now(ZoneOffset.UTC).minusDays(2),
+                        ONE + "/diagram?" + then,
+                        ONE + "/diagram/times/cases?model=initiative-lifecycle&" + then,
+                        ONE + "/encounters?" + then,
+                        ONE + "/needs?" + then,
+                        "/bodies/{council}/members",
                         ONE));
         pages.put(
                 "chair",
