@@ -21,6 +21,7 @@ public final class OnRecord {
     private static final Pattern ACTS = Pattern.compile(
             "/(?!api/).*/(new(/.*)?|answer|baseline|baseline-changes|change|correction|deliver|door|erase|erasure"
                     + "|hands|join|leave|measurements|merge|outcome|payments|plan|receipts|result|spendings|targets|write-off)"
+                    + "|/encounters/[^/]+/(answers|call-off|changes|contacts|deals|invitations|meetings)"
                     + "|/networks/[^/]+/events|/sessions/[^/]+/agenda|/initiatives/[^/]+/agreement/(record|write)");
 
     /** Files, diagrams and forms, of which nothing changes. */
