@@ -159,6 +159,9 @@ class DayOfThePastTest {
                 .as("what somebody did changed others")
                 .doesNotContain("promoted");
         assertThat(page(auditor, "/bodies/" + body, then.toString())).contains("/audit/search?about=" + body + "&amp;");
+        assertThat(page(auditor, "/bodies/" + body + "/members", then.toString()))
+                .as("votes change the record of members, not seats alone")
+                .contains("/audit/search?about=" + body + "&amp;");
         assertThat(page(scene.person("admin", "ADMINISTRATOR"), "/people", then.toString()))
                 .as("whoever reads no histories is not sent to one")
                 .contains("Así estaba")

@@ -120,7 +120,7 @@ public class SinceThen {
         if (!kind.equals("initiatives") && people.current().has(Role.AUDITOR)) {
             return thing.group(2) == null
                     ? "/audit/search?kind=person&from=" + from
-                    : id.map(it -> inTrail(kind, it, part) + "&from=" + from).orElse(null);
+                    : id.map(it -> inTrail(kind, it) + "&from=" + from).orElse(null);
         }
         return id.flatMap(it -> owner(kind, it))
                 .flatMap(initiatives::find)
@@ -153,9 +153,9 @@ public class SinceThen {
         return "/initiatives/" + its.id() + "/history?" + (kind == null ? "" : "kind=" + kind + "&");
     }
 
-    /** Of people who they are and what they may, not what they did; of the members of a body their seats. */
-    private static String inTrail(String page, UUID thing, String part) {
-        String kind = page.equals("people") ? "kind=person&" : part.equals("members") ? "kind=role&" : "";
+    /** Of people who they are and what they may, not what they did. */
+    private static String inTrail(String page, UUID thing) {
+        String kind = page.equals("people") ? "kind=person&" : "";
         return "/audit/search?" + kind + "about=" + thing;
     }
 }
