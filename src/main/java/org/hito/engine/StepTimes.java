@@ -35,7 +35,7 @@ public class StepTimes {
                SELECT id FROM engine_process WHERE about = ANY (:keys) AND caller IS NULL))))
             """;
 
-    /** Of each step of a model those that can be among the longest of all, each found by its index. */
+    /** Of each step of a model those that can be among the longest of all, each found by its index; of equally long ones any will do. */
     private static final String LONGEST_OF_EACH =
             """
              FROM (
@@ -45,7 +45,7 @@ public class StepTimes {
                  SELECT (SELECT a.element %1$s%2$s AND a.element > step.element ORDER BY a.element LIMIT 1) FROM step WHERE step.element IS NOT NULL)
                SELECT stay.* FROM step CROSS JOIN LATERAL (
                  (SELECT a.* %1$s AND a.element = step.element AND (a.gone - a.reached) IS NOT NULL
-                   ORDER BY (a.gone - a.reached) DESC, a.id LIMIT :limit)
+                   ORDER BY (a.gone - a.reached) DESC LIMIT :limit)
                  UNION ALL
                  (SELECT a.* %1$s AND a.element = step.element AND (a.gone - a.reached) IS NULL
                    ORDER BY a.reached, a.id LIMIT :limit)) stay) a

@@ -98,7 +98,8 @@ public final class GrowingPages {
                         "/audit/system?kind=identity",
                         "/audit/sample?seed=a",
                         "/audit/times",
-                        "/audit/times/cases",
+                        // of a step that fills its list: all steps together read up to a list of each
+                        "/audit/times/cases?model=initiative-lifecycle&element=CallActivity_Mobilisation",
                         "/audit/search?words=xylofon",
                         "/audit/search?words=0123456789abcdef",
                         // waits until all histories are looked through, which the next ones need
