@@ -2,17 +2,23 @@ package org.hito.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 @HitoTest
 class SearchWordsTest {
 
     @Autowired
     JdbcTemplate jdbc;
+
+    @Autowired
+    PlatformTransactionManager transactions;
 
     @ParameterizedTest
     @CsvSource(
@@ -33,5 +39,19 @@ class SearchWordsTest {
                         text,
                         SearchWords.patterns(typed)))
                 .isEqualTo(has);
+    }
+
+    /** An index answers only what is spelled as it is, and nothing fails where it is not. */
+    @ParameterizedTest
+    @CsvSource({"project, name, project_words", "council_condition, text, council_condition_words"})
+    void indexes_spell_it_the_same(String table, String column, String index) {
+        List<String> plan = new TransactionTemplate(transactions).execute(status -> {
+            jdbc.execute("SET LOCAL enable_seqscan = off");
+            return jdbc.queryForList(
+                    "EXPLAIN SELECT * FROM " + table + " WHERE " + SearchWords.plainSql(column) + " LIKE '%energia%'",
+                    String.class);
+        });
+
+        assertThat(plan).anyMatch(it -> it.contains(index));
     }
 }
