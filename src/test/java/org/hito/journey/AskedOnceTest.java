@@ -7,6 +7,8 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import java.net.URI;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -103,7 +105,8 @@ class AskedOnceTest {
     }
 
     private List<String> paths() {
-        String initiative = "/initiatives/" + id("SELECT id FROM initiative WHERE status = 'OPERATING' AND demo");
+        String one = id("SELECT id FROM initiative WHERE status = 'OPERATING' AND demo");
+        String initiative = "/initiatives/" + one;
         Stream<String> tabs = Stream.of(
                         "",
                         "/dossier",
@@ -113,6 +116,9 @@ class AskedOnceTest {
                         "/projects",
                         "/council",
                         "/history",
+                        // not there yet on that day
+                        "/history/" + id("SELECT max(seq) FROM audit_entry WHERE stream = 'initiative:" + one + "'")
+                                + "?at=" + LocalDate.now(ZoneOffset.UTC).minusYears(1),
                         "/diagram",
                         "/results",
                         "/years")

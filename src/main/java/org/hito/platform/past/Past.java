@@ -86,6 +86,14 @@ public class Past {
      * @param began asked for only if it was not there
      */
     public <T> T since(Supplier<Optional<Instant>> began, Supplier<T> work) {
+        return orNotYet(work, () -> {
+            work.get();
+            return began.get();
+        });
+    }
+
+    /** @param began is asked of today, and refuses whoever may not see it today */
+    private <T> T orNotYet(Supplier<T> work, Supplier<Optional<Instant>> began) {
         try {
             return work.get();
         } catch (NotFound missing) {
@@ -93,7 +101,6 @@ public class Past {
             if (read == null) {
                 throw missing;
             }
-            now(work);
             throw now(began)
                     .filter(it -> it.isAfter(read))
                     .<NotFound>map(it -> new NotThereYet(moments.date(it), moments.day(it)))
@@ -107,7 +114,7 @@ public class Past {
      * @param began tells of the thing itself since when it is there
      */
     public <T> T one(Function<T, Instant> began, Supplier<T> work) {
-        return since(() -> Optional.of(began.apply(work.get())), work);
+        return orNotYet(work, () -> Optional.of(began.apply(work.get())));
     }
 
     /** The same of a thing that is known by its id and refused as of any day to whoever may not see it today. */
