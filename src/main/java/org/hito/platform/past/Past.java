@@ -87,7 +87,8 @@ public class Past {
      */
     public <T> T since(Supplier<Optional<Instant>> began, Supplier<T> work) {
         return orNotYet(work, () -> {
-            work.get();
+            // whoever may not see it today is refused here
+            var unused = work.get();
             return began.get();
         });
     }
