@@ -360,11 +360,11 @@ class CouncilRecords implements TrailedRecords {
                         .alwaysEntered());
     }
 
-    /** Each round on an item shows it, whose first entry tells the title again, and the body one that waits for its first. */
     private static void ownPapers(Map<String, @Nullable Object> item) {
         item.put(PAPERS, OwnPapers.kept(item.get(PAPERS)));
     }
 
+    /** Each round on an item shows it, whose first entry tells the title again, and the body one that waits for its first. */
     private static Kind items(List<String> fields, Rows asked) {
         return new Kind(
                         "question",
