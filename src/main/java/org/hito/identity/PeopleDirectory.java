@@ -137,7 +137,7 @@ public class PeopleDirectory {
                           AND (:name::text IS NULL OR (lower(p.display_name), p.id) > (:name, :id::uuid))
                         ORDER BY lower(p.display_name), p.id LIMIT :limit
                         """)
-                .param("words", SearchWords.patterns(text == null ? "" : text))
+                .param("words", SearchWords.all(text == null ? "" : text))
                 .param("role", role == null ? null : role.name())
                 .param("name", cursor == null ? null : cursor.part(0))
                 .param("id", cursor == null ? null : cursor.id(1))

@@ -50,7 +50,7 @@ public class InitiativeChoices {
                                 condition + " AND (i.id = :chosen OR " + wanted + ")",
                                 query -> bind.apply(query)
                                         .param("chosen", chosen)
-                                        .param("words", SearchWords.patterns(words)),
+                                        .param("words", SearchWords.all(words)),
                                 MOST),
                 true,
                 words,

@@ -132,7 +132,7 @@ public class InitiativeList {
                 ? query
                 : query.param("phase", filter.phase().name());
         query = filter.late() ? query.param("today", today) : query;
-        query = filter.text() == null ? query : query.param("words", SearchWords.patterns(filter.text()));
+        query = filter.text() == null ? query : query.param("words", SearchWords.all(filter.text()));
         if (cursor != null) {
             query = query.param("name", cursor.part(0)).param("id", cursor.id(1));
         }
@@ -148,7 +148,7 @@ public class InitiativeList {
     public List<UUID> called(String word, int limit) {
         return access.bind(jdbc.sql("SELECT i.id FROM initiative i WHERE " + InitiativeAccess.SEEN
                         + " AND i.search_text LIKE ALL (:words)" + ORDER + " LIMIT :rows"))
-                .param("words", SearchWords.patterns(word))
+                .param("words", SearchWords.all(word))
                 .param("rows", limit)
                 .query(UUID.class)
                 .list();

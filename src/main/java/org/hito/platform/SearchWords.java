@@ -1,15 +1,21 @@
 package org.hito.platform;
 
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.postgresql.PGStatement;
+import org.springframework.jdbc.support.SqlValue;
 
 /** What somebody types into a search box, as patterns for texts that are kept in lower case and without accents. */
 public final class SearchWords {
 
     private static final int LONGEST = 100;
+    private static final int NEVER_KEPT = 0;
     private static final Pattern TRIGRAM = Pattern.compile("[\\p{L}\\p{N}]{3}");
     private static final Pattern ACCENT = Pattern.compile("\\p{M}");
 
@@ -23,6 +29,28 @@ public final class SearchWords {
                 .toArray(String[]::new);
     }
 
+    /**
+     * The {@link #patterns} as the value of a statement, which is then planned for these words. A plan that PostgreSQL keeps takes all
+     * words to be rare, and for a common one gathers every row before it takes the first.
+     */
+    public static SqlValue all(String typed) {
+        String[] patterns = patterns(typed);
+        return new SqlValue() {
+            @Override
+            public void setValue(PreparedStatement statement, int place) throws SQLException {
+                if (patterns.length > 0) {
+                    statement.unwrap(PGStatement.class).setPrepareThreshold(NEVER_KEPT);
+                }
+                statement.setObject(place, patterns);
+            }
+
+            @Override
+            public void cleanup() {
+                // the patterns hold nothing that is to be given back
+            }
+        };
+    }
+
     /** A text in a {@code LIKE} pattern, where none of its signs stands for others. */
     public static String literally(String text) {
         return text.replace("\\", "\\\\").replace("%", "\\%").replace("_", "\\_");
@@ -30,9 +58,15 @@ public final class SearchWords {
 
     /** The one of {@link #patterns} that fits the fewest texts, as far as its length tells: an index takes a single one. */
     public static String longest(String typed) {
+        return longest(typed, 1).stream().findFirst().orElse("%");
+    }
+
+    /** So many of them, the longest first. */
+    public static List<String> longest(String typed, int most) {
         return Arrays.stream(patterns(typed))
-                .max(Comparator.comparingInt(String::length))
-                .orElse("%");
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .limit(most)
+                .toList();
     }
 
     /**

@@ -3,12 +3,15 @@ package org.hito.platform;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.UUID;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
 @HitoTest
@@ -39,6 +42,27 @@ class SearchWordsTest {
                         text,
                         SearchWords.patterns(typed)))
                 .isEqualTo(has);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"energía, 0", "'', 1"})
+    @Transactional
+    void no_plan_is_kept_for_typed_words(String typed, int kept) {
+        String sql = "SELECT 'energia, " + UUID.randomUUID() + "' LIKE ALL (";
+        for (int i = 0; i < 12; i++) {
+            assertThat(JdbcClient.create(jdbc)
+                            .sql(sql + ":words)")
+                            .param("words", SearchWords.all(typed))
+                            .query(Boolean.class)
+                            .single())
+                    .isTrue();
+        }
+
+        assertThat(jdbc.queryForObject(
+                        "SELECT count(*) FROM pg_prepared_statements WHERE starts_with(statement, ?)",
+                        Integer.class,
+                        sql))
+                .isEqualTo(kept);
     }
 
     /** An index answers only what is spelled as it is, and nothing fails where it is not. */

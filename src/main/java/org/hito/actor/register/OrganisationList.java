@@ -32,7 +32,7 @@ class OrganisationList {
                                 : " AND EXISTS (SELECT 1 FROM actor a WHERE a.organisation = o.id AND a.initiative = :initiative)")
                         + (after == null ? "" : " AND (name_key, id) > (:key, :id)")
                         + " ORDER BY name_key, id LIMIT :rows")
-                .param("words", SearchWords.patterns(ClusterActor.normalised(filter.text())))
+                .param("words", SearchWords.all(ClusterActor.normalised(filter.text())))
                 .param("digits", digits)
                 .param("kind", name(filter.kind()))
                 .param("size", name(filter.size()))

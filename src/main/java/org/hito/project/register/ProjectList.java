@@ -122,7 +122,7 @@ public class ProjectList {
                         " AND (cardinality(:words) = 1 OR " + SearchWords.plainSql("p.name")
                                 + " LIKE ALL (:words)) ORDER BY p.proposed_at DESC LIMIT :rows")
                 .param("word", pattern)
-                .param("words", SearchWords.patterns(word))
+                .param("words", SearchWords.all(word))
                 .param("rows", limit)
                 .query(UUID.class)
                 .list();
