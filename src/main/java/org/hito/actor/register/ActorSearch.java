@@ -20,10 +20,16 @@ public class ActorSearch {
     /** Whether the reader sees one is asked in their order, until there are enough. */
     private static final String FOUND =
             """
-            SELECT a.initiative, a.name FROM (SELECT * FROM actor WHERE %1$s AND %2$s AND name_key LIKE ALL (:words) ORDER BY %3$s OFFSET 0) a
+            SELECT a.initiative, a.name FROM (SELECT * FROM actor WHERE %1$s AND %2$s AND name_key LIKE ALL (:words) ORDER BY %3$s %5$s) a
             WHERE (SELECT %4$s FROM initiative i WHERE i.id = a.initiative)
             ORDER BY %3$s LIMIT :limit
             """;
+
+    /** All that fit are gathered and put in order. */
+    private static final String GATHERED = "OFFSET 0";
+
+    /** Expecting to stop early, PostgreSQL goes along the index of names instead of putting tens of thousands in order. */
+    private static final String ONE_BY_ONE = "LIMIT (SELECT NULL::int)";
 
     private static final String BY_NAME = "name_key, id";
 
@@ -45,20 +51,22 @@ public class ActorSearch {
     public List<Found> find(String text, int limit) {
         UUID[] few = few(SearchWords.longest(text));
         if (few.length <= FEW) {
-            return read(text, "id = ANY (:few)", "NOT starts_with(name_key, :begin), " + BY_NAME, few, limit);
+            return read(text, "id = ANY (:few)", "NOT starts_with(name_key, :begin), " + BY_NAME, GATHERED, few, limit);
         }
-        List<Found> found = new ArrayList<>(read(text, BEGINS, BY_NAME, few, limit));
+        List<Found> found = new ArrayList<>(read(text, BEGINS, BY_NAME, GATHERED, few, limit));
         if (found.size() < limit) {
-            found.addAll(read(text, "NOT starts_with(name_key, :begin)", BY_NAME, few, limit - found.size()));
+            found.addAll(
+                    read(text, "NOT starts_with(name_key, :begin)", BY_NAME, ONE_BY_ONE, few, limit - found.size()));
         }
         return found;
     }
 
-    private List<Found> read(String text, String which, String order, UUID[] few, int limit) {
-        return access.bind(jdbc.sql(FOUND.formatted(InitiativeAccess.SEES_ANY, which, order, InitiativeAccess.SEEN)))
+    private List<Found> read(String text, String which, String order, String way, UUID[] few, int limit) {
+        return access.bind(
+                        jdbc.sql(FOUND.formatted(InitiativeAccess.SEES_ANY, which, order, InitiativeAccess.SEEN, way)))
                 .param("few", few)
                 .param("begin", PlainName.of(text))
-                .param("words", SearchWords.patterns(text))
+                .param("words", SearchWords.all(text))
                 .param("limit", limit)
                 .query(Found.class)
                 .list();
