@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.council.item.ItemsByWords;
 import org.hito.council.item.ReaderScope;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Cursor;
@@ -26,26 +27,18 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class DecisionRegister {
 
-    /** What of a decision is searched; papers only where the reader may open them. */
+    /**
+     * What of a decision is searched; papers only where the reader may open them. It stands in a subquery, of which PostgreSQL cannot
+     * guess how few pass: for several words it expects next to none, and gathers all decisions before it takes the first.
+     */
     private static final String WORDS =
             """
-             AND concat_ws(' ', i.search_title, n.search_text, conditions.condition_texts,
-               CASE WHEN roll.papers_closed THEN '' ELSE i.search_text END) LIKE ALL (:words)
-            """;
-
-    /**
-     * Items that have the longest word anywhere. Seats and conditions are gathered for each decision that is searched, which for a word that
-     * few have would be all of them.
-     */
-    private static final String PERHAPS =
+             AND (SELECT concat_ws(' ', i.search_title, (SELECT its.search_text FROM initiative its WHERE its.id = i.initiative),
+               (SELECT string_agg(%s, ' ') FROM council_condition c WHERE c.round = r.id),
+               CASE WHEN (SELECT bool_or(%s) FROM council_round_seat s WHERE s.round = r.id) THEN '' ELSE i.search_text END)
+               LIKE ALL (:words))
             """
-            SELECT i.id FROM initiative n JOIN council_item i ON i.initiative = n.id WHERE %s LIKE :word
-            UNION ALL SELECT id FROM council_item WHERE search_title || ' ' || search_text LIKE :word
-            UNION ALL SELECT item FROM council_condition WHERE %s LIKE :word
-            LIMIT :most
-            """;
-
-    private static final int FEW = 1_000;
+                    .formatted(SearchWords.plainSql("c.text"), DecisionRows.RECUSED);
 
     private static final String ROUNDS =
             "SELECT r.id FROM council_round r JOIN council_item i ON i.id = r.item WHERE r.status = 'CLOSED'";
@@ -55,13 +48,21 @@ public class DecisionRegister {
 
     private final JdbcClient jdbc;
     private final ReaderScope scope;
+    private final ItemsByWords byWords;
     private final CommunityCalendar calendar;
     private final DecisionTrail trail;
     private final Past past;
 
-    DecisionRegister(JdbcClient jdbc, ReaderScope scope, CommunityCalendar calendar, DecisionTrail trail, Past past) {
+    DecisionRegister(
+            JdbcClient jdbc,
+            ReaderScope scope,
+            ItemsByWords byWords,
+            CommunityCalendar calendar,
+            DecisionTrail trail,
+            Past past) {
         this.jdbc = jdbc;
         this.scope = scope;
+        this.byWords = byWords;
         this.calendar = calendar;
         this.trail = trail;
         this.past = past;
@@ -69,8 +70,9 @@ public class DecisionRegister {
 
     public PageOf<Decision> page(DecisionFilter filter, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
-        boolean byRound = filter.text() == null && filter.review() == null;
-        UUID[] few = filter.text() == null ? null : few(filter.text());
+        boolean byRound = filter.review() == null;
+        UUID[] few =
+                filter.text() == null ? null : byWords.saying(filter.text()).orElse(null);
         var query = scope.bind(jdbc.sql((byRound ? ROUNDS : DecisionRows.DECISIONS) + SEEN + where(filter)
                         + (few == null ? "" : " AND r.item = ANY (:few)")
                         + (cursor == null ? "" : " AND (r.closed_at, r.id) < (:closedAt, :id)")
@@ -88,7 +90,7 @@ public class DecisionRegister {
                         filter.to() == null
                                 ? null
                                 : Timestamp.from(calendar.startOf(filter.to().plusDays(1))))
-                .param("words", filter.text() == null ? new String[0] : SearchWords.patterns(filter.text()))
+                .param("words", filter.text() == null ? null : SearchWords.all(filter.text()))
                 .param("today", calendar.today());
         if (cursor != null) {
             query = query.param("closedAt", Timestamp.from(cursor.instant(0))).param("id", cursor.id(1));
@@ -97,19 +99,6 @@ public class DecisionRegister {
                 ? whole(query.query(UUID.class).list())
                 : query.query(DecisionRows.ROW).list();
         return PageOf.cut(found, limit, it -> Cursor.of(it.decidedAt(), it.id()));
-    }
-
-    /** Null where they are many. */
-    private UUID @Nullable [] few(String text) {
-        String word = SearchWords.longest(text);
-        List<UUID> items = jdbc.sql(PERHAPS.formatted(
-                        SearchWords.against("n.search_text", word),
-                        SearchWords.against(SearchWords.plainSql("text"), word)))
-                .param("word", word)
-                .param("most", FEW + 1)
-                .query(UUID.class)
-                .list();
-        return items.size() > FEW ? null : items.toArray(UUID[]::new);
     }
 
     /**

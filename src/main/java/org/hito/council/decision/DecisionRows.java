@@ -7,6 +7,9 @@ final class DecisionRows {
 
     static final Rows<Decision> ROW = Rows.of(Decision.class);
 
+    /** The reader has {@code council_round_seat s} and stands aside, so the papers are closed to them. */
+    static final String RECUSED = ":person IN (s.holder, s.substitute) AND s.recusal IN ('DECLARED', 'CLAIMED')";
+
     static final String DECISIONS =
             """
             SELECT r.id, r.number, r.outcome, r.closed_at AS decided_at, r.ended_by, r.in_session, r.second_call,
@@ -24,8 +27,7 @@ final class DecisionRows {
             CROSS JOIN LATERAL (SELECT
                 count(*) FILTER (WHERE s.holder IS NOT NULL AND s.recusal IS NULL) AS seats,
                 count(*) FILTER (WHERE s.recusal IS NOT NULL) AS recused,
-                coalesce(bool_or(:person IN (s.holder, s.substitute) AND s.recusal IN ('DECLARED', 'CLAIMED')), false)
-                  AS papers_closed
+                coalesce(bool_or(%s), false) AS papers_closed
               FROM council_round_seat s WHERE s.round = r.id) roll
             CROSS JOIN LATERAL (SELECT json_build_object(
                 'APPROVE', count(*) FILTER (WHERE v.vote = 'APPROVE'),
@@ -35,9 +37,7 @@ final class DecisionRows {
                 'ABSTAIN', count(*) FILTER (WHERE v.vote = 'ABSTAIN')) AS votes
               FROM (SELECT b.vote FROM council_ballot b WHERE b.round = r.id AND b.withdrawn_at IS NULL
                 UNION ALL SELECT s ->> 'vote' FROM json_array_elements(r.secret_votes::json) s) v) votes
-            CROSS JOIN LATERAL (SELECT count(*) AS conditions, count(*) FILTER (WHERE c.status IN ('OPEN', 'SHOWN')) AS pending,
-                coalesce(string_agg(translate(lower(c.text), 'áàâäãåéèêëíìîïóòôöõúùûüñç', 'aaaaaaeeeeiiiiooooouuuunc'), ' '), '')
-                  AS condition_texts
+            CROSS JOIN LATERAL (SELECT count(*) AS conditions, count(*) FILTER (WHERE c.status IN ('OPEN', 'SHOWN')) AS pending
               FROM council_condition c WHERE c.round = r.id) conditions
             LEFT JOIN LATERAL (SELECT o.id, o.title, x.id AS round, x.outcome FROM council_item o
               JOIN council_round x ON x.item = o.id WHERE o.id = i.supersedes ORDER BY x.number DESC LIMIT 1) older ON true
@@ -45,7 +45,8 @@ final class DecisionRows {
               JOIN council_round x ON x.item = o.id WHERE o.supersedes = i.id
               ORDER BY o.submitted_at DESC, x.number DESC LIMIT 1) newer ON true
             WHERE r.status = 'CLOSED'
-            """;
+            """
+                    .formatted(RECUSED);
 
     private DecisionRows() {}
 }

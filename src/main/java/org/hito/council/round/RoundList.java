@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.item.Item;
+import org.hito.council.item.ItemsByWords;
 import org.hito.council.item.ReaderScope;
 import org.hito.initiative.Team;
 import org.hito.platform.Cursor;
@@ -24,8 +25,6 @@ public class RoundList {
     private static final String VISIBLE = "SELECT r.id FROM council_round r JOIN council_item i ON i.id = r.item WHERE "
             + ReaderScope.over("r.id", "");
 
-    private static final int FEW = 500;
-
     /** Asked of one round after the other. */
     private static final String FOUND =
             """
@@ -38,11 +37,13 @@ public class RoundList {
     private final JdbcClient jdbc;
     private final RoundTable rounds;
     private final ReaderScope scope;
+    private final ItemsByWords byWords;
 
-    RoundList(JdbcClient jdbc, RoundTable rounds, ReaderScope scope) {
+    RoundList(JdbcClient jdbc, RoundTable rounds, ReaderScope scope, ItemsByWords byWords) {
         this.jdbc = jdbc;
         this.rounds = rounds;
         this.scope = scope;
+        this.byWords = byWords;
     }
 
     /** What is asked for: nulls leave a side open. */
@@ -107,33 +108,16 @@ public class RoundList {
      * have the word, the newest rounds are gone through until enough are found, and looked at no further.
      */
     public List<Round> find(String text, int limit) {
-        List<UUID> few = few(SearchWords.longest(text));
+        Optional<UUID[]> few = byWords.called(text);
         List<UUID> found = scope.bind(jdbc.sql("SELECT r.id FROM council_round r WHERE " + ReaderScope.ANY + " AND "
-                        + (few.size() > FEW ? "" : "r.item = ANY (:few) AND ") + FOUND
+                        + (few.isEmpty() ? "" : "r.item = ANY (:few) AND ") + FOUND
                         + " ORDER BY r.opened_at DESC, r.id DESC LIMIT :limit"))
-                .param("words", SearchWords.patterns(text))
-                .param("few", few.toArray(UUID[]::new))
+                .param("words", SearchWords.all(text))
+                .param("few", few.orElse(null))
                 .param("limit", limit)
                 .query(UUID.class)
                 .list();
         return rounds.all(found);
-    }
-
-    /** Items with that word, and one more than a few where there are more. */
-    private List<UUID> few(String word) {
-        return jdbc.sql(
-                        """
-                        SELECT id FROM council_item WHERE %s LIKE :word
-                        UNION ALL SELECT i.id FROM initiative n JOIN council_item i ON i.initiative = n.id WHERE %s LIKE :word
-                        LIMIT :most
-                        """
-                                .formatted(
-                                        SearchWords.against("search_title", word),
-                                        SearchWords.against("n.search_text", word)))
-                .param("word", word)
-                .param("most", FEW + 1)
-                .query(UUID.class)
-                .list();
     }
 
     /** The round; for whoever may see it. */

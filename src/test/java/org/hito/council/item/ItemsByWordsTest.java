@@ -1,0 +1,68 @@
+package org.hito.council.item;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.testing.TestPostgres;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+/**
+ * Of 2,000 plans every second one is of energy and the others of tourism; the first ten are called fairs, the first three have papers on
+ * water, and the first has a condition.
+ */
+class ItemsByWordsTest {
+
+    private static Connection database;
+    private static ItemsByWords items;
+
+    @BeforeAll
+    static void fill() throws SQLException {
+        database = TestPostgres.asSuperuser("/postgres");
+        JdbcClient jdbc = JdbcClient.create(new SingleConnectionDataSource(database, true));
+        jdbc.sql(
+                        """
+                        CREATE TEMPORARY TABLE initiative AS SELECT * FROM (VALUES (0, 'energia'), (1, 'turismo')) it (id, search_text);
+                        CREATE TEMPORARY TABLE council_item AS SELECT md5(n::text)::uuid AS id, n % 2 AS initiative,
+                          CASE WHEN n <= 10 THEN 'plan de feria' ELSE 'plan' END AS search_title,
+                          CASE WHEN n <= 3 THEN 'agua' ELSE '' END AS search_text FROM generate_series(1, 2000) n;
+                        CREATE TEMPORARY TABLE council_condition AS SELECT md5('1')::uuid AS item, 'Medir la Energía' AS text
+                        """)
+                .update();
+        items = new ItemsByWords(jdbc);
+    }
+
+    @AfterAll
+    static void leave() throws SQLException {
+        database.close();
+    }
+
+    /** No number stands for many. */
+    @ParameterizedTest
+    @CsvSource({
+        "plan, , ",
+        "energía plan, , ",
+        "xilófono, 0, 0",
+        "FERIA, 10, 10",
+        "de, 10, 10",
+        "feria turismo, 5, 5",
+        "energia turismo, 0, 1",
+        "agua turismo, 0, 2",
+        "medir agua feria turismo, 0, 1"
+    })
+    void words_that_many_have_may_be_together_in_few(String typed, Integer called, Integer saying) {
+        assertThat(counted(items.called(typed))).isEqualTo(called);
+        assertThat(counted(items.saying(typed))).isEqualTo(saying);
+    }
+
+    private static Integer counted(Optional<UUID[]> few) {
+        return few.map(it -> it.length).orElse(null);
+    }
+}
