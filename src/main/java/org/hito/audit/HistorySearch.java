@@ -49,6 +49,7 @@ public class HistorySearch {
     /**
      * What is looked for; nulls leave a side open.
      *
+     * @param things query for the ids of things, too many to be named, about one of which it is
      * @param people one of whom did it, or it tells of one
      * @param kinds events, or what stands before their dot; none for all
      * @param without events that are left out
@@ -56,6 +57,7 @@ public class HistorySearch {
      */
     public record Sought(
             List<Word> words,
+            @Nullable String things,
             @Nullable Set<UUID> people,
             Collection<String> kinds,
             Collection<String> without,
@@ -79,6 +81,9 @@ public class HistorySearch {
         }
         WordFinder finder = new WordFinder();
         bound(finder, sought, Cursor.parse(after, 3));
+        if (sought.things() != null) {
+            finder.aboutOneOf(sought.things());
+        }
         if (sought.people() != null) {
             finder.about(sought.people(), List.of());
         }

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -21,9 +22,10 @@ public final class WordFinder {
     private static final int RARE = 5000;
 
     /** Each row that the index finds is compared with each id again, and what names more things is seldom rare. */
-    private static final int FEW_IDS = 200;
+    public static final int FEW_IDS = 200;
 
-    private static final String FIRST = " ORDER BY w.at DESC, w.stream, w.seq DESC LIMIT ";
+    private static final String ORDER = " ORDER BY w.at DESC, w.stream, w.seq DESC";
+    private static final String FIRST = ORDER + " LIMIT ";
 
     private static final String AMONG_NEWEST = "SELECT w.stream, w.seq FROM (SELECT * FROM audit_word w WHERE true%s"
             + FIRST + NEWEST + ") w WHERE true%s" + FIRST + "%d";
@@ -38,6 +40,19 @@ public final class WordFinder {
 
     private static final String AMONG_ALL = "SELECT w.stream, w.seq FROM audit_word w WHERE true%s%s" + FIRST + "%d";
 
+    /** So many entries are looked up one by one in the time that it takes to gather some ten thousand ids. */
+    static final int ONE_BY_ONE = 7000;
+
+    /** The ids are gathered once the first row needs them. */
+    private static final String AMONG_COUNTED = "SELECT w.stream, w.seq FROM (SELECT *, row_number() OVER (" + ORDER
+            + ") AS place FROM audit_word w WHERE true%s) w WHERE true%s AND CASE WHEN w.place <= " + ONE_BY_ONE
+            + " THEN %s ELSE jsonb_exists_any((SELECT jsonb_object_agg(id, 0) FROM (%s) it), w.about) END" + FIRST
+            + "%d";
+
+    /** Kind, event and actor stand before the ids of things. */
+    private static final String LOOKED_UP =
+            "EXISTS (SELECT 1 FROM (%s) it WHERE it.id = ANY (CAST(w.about[4:] AS uuid[])) OFFSET 0)";
+
     /** Where an entry stands. */
     public record Found(String stream, long seq) {}
 
@@ -48,6 +63,7 @@ public final class WordFinder {
     private final StringBuilder rowByRow = new StringBuilder();
     private final StringBuilder byIndex = new StringBuilder();
     private boolean indexed;
+    private @Nullable String many;
 
     /** Answers what stands for it in a condition. */
     public String value(Object value) {
@@ -81,6 +97,15 @@ public final class WordFinder {
         indexed |= few;
     }
 
+    /**
+     * Entries are about one of more things than can be named.
+     *
+     * @param query for their ids, in a column {@code id} by which an index finds each
+     */
+    public void aboutOneOf(String query) {
+        many = query;
+    }
+
     private static String anyOf(String first, List<String> others) {
         List<String> all = new ArrayList<>(others);
         all.add(0, first);
@@ -88,12 +113,13 @@ public final class WordFinder {
     }
 
     public List<Found> newest(JdbcClient jdbc, int rows) {
+        String lookedUp = many == null ? "true" : LOOKED_UP.formatted(many);
         if (indexed) {
-            List<Found> newest = read(jdbc, AMONG_NEWEST.formatted(bounds, rowByRow, rows));
+            List<Found> newest = read(jdbc, AMONG_NEWEST.formatted(bounds, rowByRow + " AND " + lookedUp, rows));
             if (newest.size() == rows) {
                 return newest;
             }
-            List<Counted> rare = jdbc.sql(AMONG_RARE.formatted(bounds, byIndex, RARE, rows))
+            List<Counted> rare = jdbc.sql(AMONG_RARE.formatted(bounds, byIndex + " AND " + lookedUp, RARE, rows))
                     .params(values)
                     .query((row, n) -> new Counted(new Found(row.getString(1), row.getLong(2)), row.getInt("found")))
                     .list();
@@ -101,7 +127,11 @@ public final class WordFinder {
                 return rare.stream().map(Counted::found).toList();
             }
         }
-        return read(jdbc, AMONG_ALL.formatted(bounds, rowByRow, rows));
+        return read(
+                jdbc,
+                many == null
+                        ? AMONG_ALL.formatted(bounds, rowByRow, rows)
+                        : AMONG_COUNTED.formatted(bounds, rowByRow, lookedUp, many, rows));
     }
 
     private record Counted(Found found, int of) {}

@@ -3,6 +3,7 @@ package org.hito.portfolio.desk;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.UUID;
@@ -118,6 +119,7 @@ public class TrailSearch {
     private final HistorySearch search;
     private final InitiativeHistory sentences;
     private final TypedWords words;
+    private final VotedMatters matters;
     private final CommunityCalendar calendar;
     private final AllTexts texts;
 
@@ -126,12 +128,14 @@ public class TrailSearch {
             HistorySearch search,
             InitiativeHistory sentences,
             TypedWords words,
+            VotedMatters matters,
             CommunityCalendar calendar,
             AllTexts texts) {
         this.desk = desk;
         this.search = search;
         this.sentences = sentences;
         this.words = words;
+        this.matters = matters;
         this.calendar = calendar;
         this.texts = texts;
     }
@@ -210,11 +214,11 @@ public class TrailSearch {
     }
 
     private HistorySearch.Sought sought(Asked asked, List<Word> found) {
+        UUID thing = asked.about();
+        Optional<Word> about = Optional.ofNullable(thing).flatMap(words::about);
         return new HistorySearch.Sought(
-                asked.about() == null
-                        ? found
-                        : Stream.concat(found.stream(), Stream.of(words.about(asked.about())))
-                                .toList(),
+                Stream.concat(found.stream(), about.stream()).toList(),
+                thing != null && about.isEmpty() ? matters.all(thing) : null,
                 desk.who(asked.person()),
                 kinds(asked.kind()),
                 without(asked),

@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.MatchResult;
@@ -93,14 +94,15 @@ class TypedWords {
         return TypedText.parts(typed, LocaleContextHolder.getLocale(), community.zone());
     }
 
-    /** Entries that have it in their data, are of its history or of a vote by it or on it; what a person did is not about them. */
-    Word about(UUID thing) {
+    /**
+     * Entries that have it in their data, are of its history or of a vote by it or on it; what a person did is not about them. Nothing
+     * where it has too many votes to name them.
+     */
+    Optional<Word> about(UUID thing) {
         if (accounts.find(thing).isPresent()) {
-            return new Word(List.of("%" + thing + "%"), Set.of(), Set.of());
+            return Optional.of(new Word(List.of("%" + thing + "%"), Set.of(), Set.of()));
         }
-        Set<UUID> things = new HashSet<>(matters.of(thing));
-        things.add(thing);
-        return new Word(List.of(), Set.of(), things);
+        return matters.few(thing).map(it -> new Word(List.of(), Set.of(), it));
     }
 
     /**

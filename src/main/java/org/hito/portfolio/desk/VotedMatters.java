@@ -2,9 +2,11 @@ package org.hito.portfolio.desk;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.audit.word.WordFinder;
 import org.hito.council.item.ItemTitles;
 import org.hito.platform.PageLimit;
 import org.hito.platform.SearchWords;
@@ -15,10 +17,12 @@ import org.springframework.stereotype.Component;
 @Component
 class VotedMatters {
 
+    /** The id is written out, so that PostgreSQL knows a council from a project. */
     private static final String MATTERS =
             """
-            WITH i AS (SELECT id FROM council_item WHERE body = :thing UNION SELECT id FROM council_item WHERE project = :thing)
-            SELECT id FROM i UNION ALL SELECT r.id FROM council_round r JOIN i ON i.id = r.item
+            SELECT CAST('%1$s' AS uuid) AS id
+            UNION ALL SELECT id FROM council_item WHERE body = '%1$s' OR project = '%1$s'
+            UNION ALL SELECT r.id FROM council_round r JOIN council_item i ON i.id = r.item WHERE i.body = '%1$s' OR i.project = '%1$s'
             """;
 
     /** The index of words finds the matters once, instead of each vote looking its own up. */
@@ -38,9 +42,17 @@ class VotedMatters {
         this.titles = titles;
     }
 
-    /** Ids of the questions and of their votes; none for other things. */
-    Set<UUID> of(UUID thing) {
-        return jdbc.sql(MATTERS).param("thing", thing).query(UUID.class).set();
+    /** Its own id with those of its questions and their votes, unless they are many. */
+    Optional<Set<UUID>> few(UUID thing) {
+        return Optional.of(jdbc.sql(all(thing) + " LIMIT " + (WordFinder.FEW_IDS + 1))
+                        .query(UUID.class)
+                        .set())
+                .filter(it -> it.size() <= WordFinder.FEW_IDS);
+    }
+
+    /** The query for all of them. */
+    String all(UUID thing) {
+        return MATTERS.formatted(thing);
     }
 
     /** Ids of the newest votes on what has this word in its title: who was refused something there is on record with its address. */

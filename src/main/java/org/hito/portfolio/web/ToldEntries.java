@@ -90,7 +90,7 @@ public class ToldEntries {
         if (!people.current().has(Role.AUDITOR)) {
             return List.of();
         }
-        Sought sought = new Sought(List.of(), Set.of(thing), Set.of(kind), Set.of(), null, null);
+        Sought sought = new Sought(List.of(), null, Set.of(thing), Set.of(kind), Set.of(), null, null);
         Instant then = PastMoment.read();
         // a day of the past is only read: its entries come as the page behind that moment
         String after = then == null ? null : Cursor.of(then, "", 0L).encoded();

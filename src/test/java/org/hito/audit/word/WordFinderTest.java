@@ -52,4 +52,43 @@ class WordFinderTest {
                         .boxed()
                         .toList());
     }
+
+    /** The newest of those that tell of a thing stand before, around or behind the last entry that is looked up one by one. */
+    @ParameterizedTest
+    @CsvSource({
+        "0, false",
+        "2, false",
+        "1005, false",
+        "8000, false",
+        "2, true",
+        "1005, true",
+        "5500, true",
+        "8000, true"
+    })
+    void whatIsAboutOneOfManyThingsIsFoundByTheirQuery(int having, boolean withWord) {
+        jdbc.sql(
+                        """
+                        INSERT INTO audit_word (stream, seq, at, event, words, about)
+                        SELECT :stream, n, timestamptz '1990-01-01' + n * interval '1 second', 'a.b', 'un xilofono',
+                          ARRAY['a', 'a.b', '', md5('other')::uuid::text, md5((CASE WHEN n <= :having THEN n % 3 ELSE 3 END)::text)::uuid::text]
+                        FROM generate_series(1, :all) n
+                        """)
+                .param("stream", STREAM)
+                .param("having", having)
+                .param("all", WordFinder.ONE_BY_ONE + 1000)
+                .update();
+        WordFinder finder = new WordFinder();
+        finder.within("w.stream = " + finder.value(STREAM));
+        finder.aboutOneOf("SELECT md5(n::text)::uuid AS id FROM generate_series(0, 2) n");
+        if (withWord) {
+            finder.about(List.of(), List.of("w.words LIKE ANY (" + finder.texts(List.of("%xilofono%")) + ")"));
+        }
+
+        assertThat(finder.newest(jdbc, 10))
+                .extracting(WordFinder.Found::seq)
+                .containsExactlyElementsOf(LongStream.iterate(having, it -> it > 0, it -> it - 1)
+                        .limit(10)
+                        .boxed()
+                        .toList());
+    }
 }
