@@ -50,6 +50,10 @@ public class RecordCheck {
     private static final UUID LAST = new UUID(-1, -1);
 
     private final SingletonSupplier<List<TrailedRecords>> records;
+
+    /** What each module has. A kind may keep what one comparison has read, so these only tell which modules are asked for new ones. */
+    private final SingletonSupplier<Map<TrailedRecords, List<Kind>>> catalogue;
+
     private final ToldRecords told;
     private final int readWhole;
     private final TransactionTemplate moment;
@@ -72,6 +76,7 @@ public class RecordCheck {
             int readWhole) {
         this.readWhole = readWhole;
         this.records = SingletonSupplier.of(() -> records.stream().toList());
+        this.catalogue = SingletonSupplier.of(this::catalogue);
         this.told = new ToldRecords(jdbc, json);
         this.moment = new TransactionTemplate(transactions);
         // tables and trail as of one moment: what others commit meanwhile is no difference
@@ -95,14 +100,14 @@ public class RecordCheck {
 
     /** Compares what this page shows, also while it is read as of an earlier day: a look-up for each kind of record on it. */
     public List<Difference> on(String page) {
-        List<Kind> kinds = kinds().filter(it -> it.rows().areOn(page)).toList();
+        List<Kind> kinds = kinds(it -> it.rows().areOn(page));
         if (PastMoment.read() != null) {
             return kinds.isEmpty() ? List.of() : differences(kinds, page);
         }
         if (kinds.isEmpty()) {
             List<Difference> found = others(page).toList();
             if (!found.isEmpty() || !last.isEmpty()) {
-                Set<String> records = kinds().map(Kind::name).collect(Collectors.toSet());
+                Set<String> records = kinds(it -> true).stream().map(Kind::name).collect(Collectors.toSet());
                 remember(it -> page.equals(it.path()) && !records.contains(it.kind()), found);
             }
             return found;
@@ -120,7 +125,7 @@ public class RecordCheck {
      * @param histories where those that are gone from their table are missed
      */
     public List<Difference> named(Set<org.hito.audit.Stream> histories, Set<String> names, Set<String> ids) {
-        List<Kind> asked = kinds().filter(it -> names.contains(it.name())).toList();
+        List<Kind> asked = kinds(it -> names.contains(it.name()));
         List<Difference> found = Objects.requireNonNull(
                 moment.execute(status -> differences(asked, histories, null, it -> it.named(ids), it -> it.only(ids))));
         remember(it -> names.contains(it.kind()) && it.ids().values().stream().anyMatch(ids::contains), found);
@@ -185,7 +190,7 @@ public class RecordCheck {
      * @param histories none for all
      */
     public List<Difference> in(Set<org.hito.audit.Stream> histories, Set<String> names) {
-        List<Kind> asked = kinds().filter(it -> names.contains(it.name())).toList();
+        List<Kind> asked = kinds(it -> names.contains(it.name()));
         return PastMoment.read() == null
                 ? Objects.requireNonNull(moment.execute(status -> differences(asked, histories)))
                 : differences(asked, histories);
@@ -203,7 +208,7 @@ public class RecordCheck {
 
     /** Within the transaction of the caller, which may read as of an earlier day. */
     public List<Difference> differences(Predicate<Kind> asked) {
-        return differences(kinds().filter(asked).toList());
+        return differences(kinds(asked));
     }
 
     private List<Difference> differences(List<Kind> kinds) {
@@ -212,7 +217,7 @@ public class RecordCheck {
 
     /** @param most histories of initiatives that are compared at a time */
     List<Difference> differences(Predicate<Kind> asked, int most) {
-        return differences(kinds().filter(asked).toList(), most);
+        return differences(kinds(asked), most);
     }
 
     private List<Difference> differences(List<Kind> kinds, int most) {
@@ -279,7 +284,17 @@ public class RecordCheck {
         return records.obtain().stream().flatMap(it -> it.others(page).stream());
     }
 
-    private Stream<Kind> kinds() {
-        return records.obtain().stream().flatMap(it -> it.kinds().stream()).filter(it -> !it.repeated());
+    private Map<TrailedRecords, List<Kind>> catalogue() {
+        Map<TrailedRecords, List<Kind>> all = new LinkedHashMap<>();
+        records.obtain().forEach(it -> all.put(it, it.kinds()));
+        return all;
+    }
+
+    private List<Kind> kinds(Predicate<Kind> asked) {
+        return catalogue.obtain().entrySet().stream()
+                .filter(module -> module.getValue().stream().anyMatch(asked))
+                .flatMap(module -> module.getKey().kinds().stream())
+                .filter(it -> !it.repeated() && asked.test(it))
+                .toList();
     }
 }

@@ -25,33 +25,39 @@ final class RecordPairs {
     /**
      * A value as it was entered or as it stands.
      *
-     * @param plain what is compared
+     * @param read what is compared
      * @param seq entry that holds it
      * @param at its place there
      */
-    private record Value(@Nullable Object as, @Nullable String plain, long seq, String at) {
+    private record Value(@Nullable Object as, @Nullable Object read, long seq, String at) {
 
         static final Value NONE = new Value(null, null, 0, "");
 
         static Value entered(@Nullable Object value, long seq, String at, Reading reading, String event) {
             return value instanceof Map<?, ?> change && change.containsKey("before") && change.containsKey("after")
-                    ? new Value(
-                            change.get("after"),
-                            RecordPairs.plain(reading.of(event, change.get("after"))),
-                            seq,
-                            at + "/after")
-                    : new Value(value, RecordPairs.plain(reading.of(event, value)), seq, at);
+                    ? new Value(change.get("after"), reading.of(event, change.get("after")), seq, at + "/after")
+                    : new Value(value, reading.of(event, value), seq, at);
         }
 
         /** By what the entry is. */
         static Value implied(String event, Object value, long seq) {
             return value.equals(TrailedRecords.NOTHING)
                     ? new Value(null, null, seq, place(TrailedRecords.STATUS))
-                    : new Value(event, RecordPairs.plain(value), seq, place(TrailedRecords.STATUS));
+                    : new Value(event, value, seq, place(TrailedRecords.STATUS));
         }
 
         static Value kept(@Nullable Object value) {
-            return new Value(value, RecordPairs.plain(value), 0, "");
+            return new Value(value, value, 0, "");
+        }
+
+        @Nullable
+        String plain() {
+            return RecordPairs.plain(read);
+        }
+
+        /** Most are equal as they are, and spelling out the answers of a whole form takes long. */
+        boolean isSame(Value other) {
+            return Objects.equals(read, other.read) || Objects.equals(plain(), other.plain());
         }
 
         @Nullable
@@ -104,7 +110,7 @@ final class RecordPairs {
                 continue;
             }
             Value value = entered(stream, field, seq, event, data);
-            if (value != null && TrailedRecords.UNTOLD.equals(value.plain)) {
+            if (value != null && TrailedRecords.UNTOLD.equals(value.read)) {
                 values.remove(field);
             } else if (value != null) {
                 values.put(field, value);
@@ -206,16 +212,16 @@ final class RecordPairs {
         SingletonSupplier<Optional<String>> page = SingletonSupplier.of(() ->
                 Optional.ofNullable(kept.path == null ? kind.missedOn(new Stream(key.stream), ids(key)) : kept.path));
         for (String field : kind.fields()) {
-            String entered = told.value(field).plain;
-            String stands = kept.value(field).plain;
-            if (!Objects.equals(entered, stands) && known(field, told)) {
-                long seq = told.value(field).seq == 0 ? told.seq : told.value(field).seq;
+            Value entered = told.value(field);
+            Value stands = kept.value(field);
+            if (!entered.isSame(stands) && known(field, told)) {
+                long seq = entered.seq == 0 ? told.seq : entered.seq;
                 found.accept(new Difference(
                         kind.name(),
                         ids(key),
                         field,
-                        entered,
-                        stands,
+                        entered.plain(),
+                        stands.plain(),
                         key.stream,
                         seq,
                         page.obtain().orElse(null)));
@@ -248,8 +254,8 @@ final class RecordPairs {
             for (String field : kind.fields()) {
                 Value entered = told.value(field);
                 Value stands = kept.value(field);
-                if ((entered.plain != null || stands.plain != null) && known(field, told)) {
-                    boolean same = Objects.equals(entered.plain, stands.plain);
+                if ((entered.read != null || stands.read != null) && known(field, told)) {
+                    boolean same = entered.isSame(stands);
                     // spelt alike, although the entry takes it back: no entry says what stands in the table
                     if (!same && entered.seq > 0 && Objects.equals(entered.json(), stands.json())) {
                         each.accept(new HeldValue(
@@ -279,7 +285,7 @@ final class RecordPairs {
     }
 
     private Difference differs(Key key, String field, Value entered, Value stands, long seq) {
-        return new Difference(kind.name(), ids(key), field, entered.plain, stands.plain, key.stream, seq, null);
+        return new Difference(kind.name(), ids(key), field, entered.plain(), stands.plain(), key.stream, seq, null);
     }
 
     /** Whether the entries of the record say anything of it, if they need not. */
@@ -326,7 +332,7 @@ final class RecordPairs {
 
     private long agreed(Side told, Side kept) {
         return kind.fields().stream()
-                .filter(it -> Objects.equals(told.value(it).plain, kept.value(it).plain) || !known(it, told))
+                .filter(it -> told.value(it).isSame(kept.value(it)) || !known(it, told))
                 .count();
     }
 }

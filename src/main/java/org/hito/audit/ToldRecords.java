@@ -62,8 +62,16 @@ final class ToldRecords {
 
     /** Of several kinds at once, in their order. */
     List<RecordPairs> of(List<Kind> kinds, @Nullable Collection<String> streams) {
-        return streams == null
-                ? read(kinds, "", new String[][] {events(kinds)})
+        if (streams == null) {
+            return read(kinds, "", (Object) events(kinds));
+        }
+        // PostgreSQL keeps its plan for one history, and makes a new one for each array
+        return streams.size() == 1
+                ? read(
+                        kinds,
+                        "AND e.stream = ?",
+                        events(kinds),
+                        streams.iterator().next())
                 : read(kinds, "AND e.stream = ANY (?)", events(kinds), streams.toArray(String[]::new));
     }
 
@@ -114,7 +122,7 @@ final class ToldRecords {
     }
 
     /** @param values the events, then what the condition asks for */
-    private List<RecordPairs> read(List<Kind> kinds, String condition, String[]... values) {
+    private List<RecordPairs> read(List<Kind> kinds, String condition, Object... values) {
         List<RecordPairs> all = kinds.stream().map(RecordPairs::new).toList();
         Set<String> withFiles = kinds.stream()
                 .filter(it -> it.fields().contains(TrailedRecords.EVIDENCE))
@@ -137,7 +145,7 @@ final class ToldRecords {
                         }
                     }
                 },
-                (Object[]) values);
+                values);
         return all;
     }
 
