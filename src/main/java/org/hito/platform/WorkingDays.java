@@ -34,6 +34,11 @@ public class WorkingDays implements WorkingCalendar {
             return years.computeIfAbsent(year, this::reckoned);
         }
 
+        boolean works(LocalDate day) {
+            int[] year = of(day.getYear());
+            return year[day.getDayOfYear()] > year[day.getDayOfYear() - 1];
+        }
+
         private int[] reckoned(int year) {
             Set<LocalDate> holidays = holidaysOf(country, year);
             int[] working = new int[Year.of(year).length() + 1];
@@ -56,8 +61,7 @@ public class WorkingDays implements WorkingCalendar {
     }
 
     public boolean isWorkingDay(LocalDate day) {
-        int[] year = known().of(day.getYear());
-        return year[day.getDayOfYear()] > year[day.getDayOfYear() - 1];
+        return known().works(day);
     }
 
     private Known known() {
@@ -115,10 +119,11 @@ public class WorkingDays implements WorkingCalendar {
     /** The day that lies so many working days after another, or before it. */
     public LocalDate plus(LocalDate from, int workingDays) {
         int step = Integer.signum(workingDays);
+        Known now = known();
         LocalDate day = from;
         for (int left = Math.abs(workingDays); left > 0; ) {
             day = day.plusDays(step);
-            if (isWorkingDay(day)) {
+            if (now.works(day)) {
                 left--;
             }
         }

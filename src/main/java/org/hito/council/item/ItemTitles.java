@@ -17,6 +17,7 @@ import org.springframework.stereotype.Component;
 @Component("titles")
 public class ItemTitles {
 
+    private static final String COLON = ": ";
     private static final List<Locale> KEPT = List.of(Locale.forLanguageTag("es"), Locale.ENGLISH);
 
     private final List<ComposedTitles> composed;
@@ -84,7 +85,7 @@ public class ItemTitles {
 
     /** Where the page says already of what a title is, its beginning stands for it. */
     private static String alone(String beginning) {
-        return beginning.replaceFirst(": $", "");
+        return beginning.endsWith(COLON) ? beginning.substring(0, beginning.length() - COLON.length()) : beginning;
     }
 
     /**

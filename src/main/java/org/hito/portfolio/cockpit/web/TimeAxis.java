@@ -1,12 +1,12 @@
 package org.hito.portfolio.cockpit.web;
 
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 
 /** Places days from left to right between the first and the last that a picture shows. */
 final class TimeAxis {
@@ -14,8 +14,14 @@ final class TimeAxis {
     private static final int MOST_TICKS = 10;
     private static final List<Integer> STEPS = List.of(1, 2, 3, 6, 12, 24, 60);
 
-    /** @param at per cent of the width */
-    record Tick(String at, LocalDate month) {}
+    /** Per cent of the width from which on the name of a month would leave a phone's picture. */
+    private static final int LAST_NAME = 86;
+
+    /**
+     * @param at per cent of the width
+     * @param named whether there is room for its name
+     */
+    record Tick(String at, LocalDate month, boolean named) {}
 
     private final LocalDate first;
     private final LocalDate last;
@@ -30,13 +36,19 @@ final class TimeAxis {
 
     /** Per cent of the width, as SVG takes it. */
     String at(LocalDate day) {
-        double share = 100.0 * ChronoUnit.DAYS.between(first, day) / ChronoUnit.DAYS.between(first, last);
-        return String.format(Locale.ROOT, "%.2f%%", Math.max(0, Math.min(100, share)));
+        return perCent(Math.min(100, share(first, day)));
     }
 
     String width(LocalDate from, LocalDate to) {
-        double share = 100.0 * ChronoUnit.DAYS.between(from, to) / ChronoUnit.DAYS.between(first, last);
-        return String.format(Locale.ROOT, "%.2f%%", Math.max(0, share));
+        return perCent(share(from, to));
+    }
+
+    private double share(LocalDate from, LocalDate to) {
+        return 100.0 * ChronoUnit.DAYS.between(from, to) / ChronoUnit.DAYS.between(first, last);
+    }
+
+    private static String perCent(double share) {
+        return BigDecimal.valueOf(Math.round(Math.max(0, share) * 100), 2) + "%";
     }
 
     /** Months that are named below the picture: as many as there is room for. */
@@ -48,7 +60,7 @@ final class TimeAxis {
                 .orElse(STEPS.get(STEPS.size() - 1));
         List<Tick> ticks = new ArrayList<>();
         for (LocalDate month = first; month.isBefore(last); month = month.plusMonths(step)) {
-            ticks.add(new Tick(at(month), month));
+            ticks.add(new Tick(at(month), month, share(first, month) <= LAST_NAME));
         }
         return ticks;
     }
