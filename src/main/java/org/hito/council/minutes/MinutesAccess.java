@@ -66,17 +66,13 @@ public class MinutesAccess {
         throw unknown();
     }
 
+    /** Whoever was a member at a session reads its minutes, whoever holds the seat today. */
     boolean sees(Minutes minutes) {
         PersonView person = people.current();
         return person.has(Role.AUDITOR)
                 || !signsAs(minutes, person).isEmpty()
                 || bodies(person).contains(minutes.body())
-                || (minutes.session() != null && ofTenure(person).contains(minutes.session()));
-    }
-
-    /** Sessions whose minutes the person reads for having been a member then, whoever holds the seat today. */
-    Set<UUID> ofTenure(PersonView person) {
-        return sessions.ofTenure(person.id());
+                || (minutes.session() != null && table.isOfTenure(minutes.id(), person.id()));
     }
 
     /** Bodies whose minutes the person reads, for a seat or as a secretary of what they decide. */

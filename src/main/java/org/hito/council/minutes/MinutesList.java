@@ -46,9 +46,10 @@ public class MinutesList implements MinutesOfSession {
         PersonView person = people.current();
         var query = jdbc.sql(
                         """
-                        SELECT id, drafted_at FROM council_minutes
-                        WHERE (:everything OR body = ANY (:bodies) OR session = ANY (:attended) OR :person IN (chair, secretary))
+                        SELECT id, drafted_at FROM council_minutes m
+                        WHERE (:everything OR body = ANY (:bodies) OR :person IN (chair, secretary) OR %s)
                         """
+                                        .formatted(MinutesTable.OF_TENURE)
                                 + (filter.body() == null ? "" : " AND body = :body")
                                 + (filter.session() == null ? "" : " AND session = :session")
                                 + (filter.status() == null ? "" : " AND status = :status")
@@ -56,7 +57,6 @@ public class MinutesList implements MinutesOfSession {
                                 + " ORDER BY drafted_at DESC, id DESC LIMIT :rows")
                 .param("everything", person.has(Role.AUDITOR))
                 .param("bodies", minutesAccess.bodies(person).toArray(UUID[]::new))
-                .param("attended", minutesAccess.ofTenure(person).toArray(UUID[]::new))
                 .param("person", person.id())
                 .param("rows", limit + 1);
         query = filter.body() == null ? query : query.param("body", filter.body());

@@ -30,12 +30,27 @@ class MinutesTable {
             LEFT JOIN council_minutes_point p ON p.minutes = m.id AND p.round IS NOT NULL
             """;
 
+    /** The session of {@code council_minutes m} fell into a tenure of {@code :person}, attended or missed, or they sat at it for a member. */
+    static final String OF_TENURE =
+            """
+            EXISTS (SELECT 1 FROM council_session_seat t
+              WHERE t.session = m.session AND (:person IN (t.holder, t.person) OR position(:person::text IN t.stays) > 0))
+            """;
+
     private final JdbcClient jdbc;
     private final CanonicalText canonical;
 
     MinutesTable(JdbcClient jdbc, CanonicalText canonical) {
         this.jdbc = jdbc;
         this.canonical = canonical;
+    }
+
+    boolean isOfTenure(UUID minutes, UUID person) {
+        return jdbc.sql("SELECT EXISTS (SELECT 1 FROM council_minutes m WHERE m.id = :minutes AND " + OF_TENURE + ")")
+                .param("minutes", minutes)
+                .param("person", person)
+                .query(Boolean.class)
+                .single();
     }
 
     /** The next number of the body; whoever asks at the same moment waits until this transaction has ended. */

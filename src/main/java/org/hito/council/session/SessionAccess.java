@@ -106,11 +106,6 @@ public class SessionAccess {
                 .anyMatch(it -> it.heldBy(person) || it.standsIn(person));
     }
 
-    /** Sessions that fell into a tenure of the person, attended or missed, or at which the person sat for a member. */
-    public Set<UUID> ofTenure(UUID person) {
-        return table.ofTenure(person);
-    }
-
     /** May the acting person call the body to a session? Its chair, and a secretary of what it decides. */
     public boolean convenes(Body body) {
         return body.kind() != BodyKind.ADVISORY_COUNCIL

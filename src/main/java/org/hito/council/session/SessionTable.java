@@ -52,14 +52,6 @@ class SessionTable {
         return get(id);
     }
 
-    Set<UUID> ofTenure(UUID person) {
-        return Set.copyOf(jdbc.sql(
-                        "SELECT session FROM council_session_seat WHERE :person IN (holder, person) OR position(:person::text IN stays) > 0")
-                .param("person", person)
-                .query(UUID.class)
-                .list());
-    }
-
     /** Bodies that decide about an initiative whose secretary the person is. */
     Set<UUID> keptBy(UUID person) {
         return ReadOnce.read(new KeptBy(person), () -> jdbc.sql(
