@@ -27,7 +27,7 @@ class WholeInitiatives {
               (SELECT coalesce(json_agg(json_build_object('phase', m.phase, 'status', m.status, 'round', m.round,
                   'planned', m.planned, 'decided', m.decided, 'broughtIn', m.brought_in) ORDER BY m.position), '[]')
                 FROM initiative_milestone m WHERE m.initiative = i.id) AS milestones
-            FROM initiative i WHERE i.id = ANY (?)
+            FROM initiative i WHERE i.id =
             """;
 
     private static final Rows<Read> ROWS = Rows.of(Read.class);
@@ -39,12 +39,14 @@ class WholeInitiatives {
     }
 
     List<Initiative> all(Collection<UUID> ids) {
-        return ids.isEmpty()
-                ? List.of()
-                : jdbc.sql(READ)
-                        .param(ids.toArray(UUID[]::new))
-                        .query((row, n) -> ROWS.mapRow(row, n).initiative())
-                        .list();
+        if (ids.isEmpty()) {
+            return List.of();
+        }
+        // PostgreSQL keeps its plan for one id, and makes a new one for each array
+        JdbcClient.StatementSpec read = ids.size() == 1
+                ? jdbc.sql(READ + "?").param(ids.iterator().next())
+                : jdbc.sql(READ + "ANY (?)").param(ids.toArray(UUID[]::new));
+        return read.query((row, n) -> ROWS.mapRow(row, n).initiative()).list();
     }
 
     private record Read(

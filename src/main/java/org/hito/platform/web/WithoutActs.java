@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 import org.thymeleaf.context.ITemplateContext;
@@ -33,6 +34,7 @@ public class WithoutActs extends AbstractTemplateHandler {
     private static final Set<String> HEADINGS =
             Set.of("h2", "h3", "h4", "summary", "legend", "caption", "thead", "script", "template");
     private static final Set<String> PICTURES = Set.of("img", "figure", "canvas", "iframe", "object");
+    private static final Pattern BEHIND_PATH = Pattern.compile("[?#].*");
     private static final List<String> LEADING = List.of("href", "hx-get");
 
     /** What makes no sense without what it held. */
@@ -116,7 +118,11 @@ public class WithoutActs extends AbstractTemplateHandler {
         IModelFactory factory = getContext().getModelFactory();
         boolean read = part.isForm();
         write(read ? factory.createOpenElementTag("div") : part.tag);
-        part.events.forEach(this::write);
+        if (around == null) {
+            part.events.forEach(this::write);
+        } else {
+            around.events.addAll(part.events);
+        }
         if (close != null) {
             write(read ? factory.createCloseElementTag("div") : close);
         }
@@ -170,7 +176,7 @@ public class WithoutActs extends AbstractTemplateHandler {
 
         private boolean leadsToAct(String link) {
             String path = tag.getAttributeValue(link);
-            return path != null && OnRecord.isAct(path.replaceFirst("[?#].*", ""));
+            return path != null && OnRecord.isAct(BEHIND_PATH.matcher(path).replaceFirst(""));
         }
 
         private void take(Part part) {

@@ -45,14 +45,17 @@ public class OpenWithoutTask {
             Instant since,
             boolean noQuorum) {}
 
-    /** A matter on the agenda of a session waits for that day; whatever is on hold waits for its initiative. */
-    private static final String LEFT =
+    private static final String HELD =
             """
-            WITH held AS NOT MATERIALIZED (
-              SELECT r.id, i.id AS item, i.title, i.body, i.initiative, i.project, r.closed_at, r.adjourned_until,
-                r.ended_by = 'SESSION' AS no_quorum
-              FROM council_round r JOIN council_item i ON i.id = r.item
-              WHERE r.status = 'HELD' AND NOT EXISTS (SELECT 1 FROM council_round l WHERE l.item = r.item AND l.number > r.number)),
+            SELECT r.id, i.id AS item, i.title, i.body, i.initiative, i.project, r.closed_at, r.adjourned_until,
+              r.ended_by = 'SESSION' AS no_quorum
+            FROM council_round r JOIN council_item i ON i.id = r.item
+            WHERE r.status = 'HELD' AND NOT EXISTS (SELECT 1 FROM council_round l WHERE l.item = r.item AND l.number > r.number)
+            """;
+
+    /** A matter on the agenda of a session waits for that day; whatever is on hold waits for its initiative. */
+    private static final String BESIDE_HELD =
+            """
             task AS NOT MATERIALIZED (SELECT business_key, initiative, project FROM inbox_task WHERE state = 'OPEN'),
             found AS (
               SELECT 'MATTER' AS kind, h.id, h.title, h.body, h.initiative, h.closed_at AS since, h.no_quorum FROM held h
@@ -74,6 +77,16 @@ public class OpenWithoutTask {
             SELECT f.* FROM found f LEFT JOIN initiative n ON n.id = f.initiative
             WHERE (n.id IS NULL OR n.status NOT IN ('ON_HOLD', 'CLOSED'))
             """;
+
+    private static final String LEFT = "WITH held AS NOT MATERIALIZED (" + HELD + "), " + BESIDE_HELD;
+
+    /**
+     * Planning takes longer than answering: what is held is gathered once for its three uses, and how many initiatives they are is hidden
+     * in a subquery, so that PostgreSQL keeps its plan.
+     */
+    private static final String OF_INITIATIVES =
+            "WITH held AS MATERIALIZED (%1$s AND i.initiative = %3$s), %2$s AND f.initiative = %3$s"
+                    .formatted(HELD, BESIDE_HELD, "ANY (CAST((SELECT :initiatives) AS uuid[]))");
 
     private static final String OF_PERSON =
             """
@@ -103,10 +116,8 @@ public class OpenWithoutTask {
         return read(jdbc.sql(LEFT + LONGEST_FIRST));
     }
 
-    /** Those of these initiatives. How many they are is hidden in a subquery, so that PostgreSQL keeps a plan that takes long to make. */
     List<Left> in(Collection<UUID> initiatives) {
-        return read(jdbc.sql(LEFT + " AND f.initiative = ANY (CAST((SELECT :initiatives) AS uuid[]))" + LONGEST_FIRST)
-                .param("initiatives", initiatives.toArray(UUID[]::new)));
+        return read(jdbc.sql(OF_INITIATIVES + LONGEST_FIRST).param("initiatives", initiatives.toArray(UUID[]::new)));
     }
 
     /** The first of those that may be a person's to move, for the bodies that this person chairs or a part in the initiative. */
