@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.hito.bench.Row.Aim;
@@ -21,6 +22,10 @@ import org.springframework.util.FileSystemUtils;
 
 /** Starts what is measured and what it is measured beside, one part of the table after the other. */
 final class AllAims {
+
+    /** Parts by their names, for whoever works on one of them. */
+    private static final Pattern WANTED =
+            Pattern.compile(System.getProperty("hito.bench.only", ""), Pattern.CASE_INSENSITIVE);
 
     private final Table table;
     private final Path small;
@@ -90,6 +95,7 @@ final class AllAims {
                     Row::aSecond,
                     Aim.atLeast(0.95),
                     found.control()));
+            table.note(found.times());
             copies.noneTwice();
         }
     }
@@ -101,11 +107,12 @@ final class AllAims {
             Copies.Measured found = measure(copies);
             table.note(String.format(
                     Locale.ROOT,
-                    "Two copies of the engine's own interface complete %s, one %s: %.2f, A/A %.2f.",
+                    "Two copies of the engine's own interface complete %s, one %s: %.2f, A/A %.2f. %s",
                     Row.aSecond(found.both()),
                     Row.aSecond(found.one()),
                     found.both() / found.one(),
-                    found.control()));
+                    found.control(),
+                    found.times()));
         }
     }
 
@@ -131,6 +138,9 @@ final class AllAims {
 
     /** What fails is told at the end; the rest is measured all the same. */
     private void attempt(String name, Part part) throws IOException {
+        if (!WANTED.matcher(name).find()) {
+            return;
+        }
         try {
             part.measure();
         } catch (Exception e) {

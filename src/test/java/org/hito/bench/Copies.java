@@ -3,7 +3,9 @@ package org.hito.bench;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -18,11 +20,13 @@ final class Copies implements AutoCloseable {
 
     static final int CLIENTS = 4;
 
-    private static final int WARM = 30;
-    private static final int TURNS = 51;
+    /** Java translates a method for good once it has run 5,000 times. */
+    private static final int WARM = 90;
+
+    private static final int TURNS = 81;
 
     /** Five in a hundred are to be told apart, and one turn differs from the next by twenty. */
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration PATIENCE = Duration.ofMinutes(8);
 
     private static final int EACH = 15;
     private static final int SIDES = 3;
@@ -35,15 +39,32 @@ final class Copies implements AutoCloseable {
      * Completions a second.
      *
      * @param control the second copy alone against the first alone
+     * @param ofBoth processor time of the servers for a completion while both are asked, without their database; nanoseconds
+     * @param ofOne the same while one is
      */
-    record Measured(double both, double one, double control) {}
+    record Measured(double both, double one, double control, double ofBoth, double ofOne) {
+
+        /** What is not the servers' of a completion is the database's, the client's, or waiting. */
+        String times() {
+            double cores = 1e9 * Runtime.getRuntime().availableProcessors();
+            return "Of all cores a completion takes %s in Java and %s elsewhere with two copies, %s and %s with one."
+                    .formatted(
+                            Row.millis(ofBoth),
+                            Row.millis(cores / both - ofBoth),
+                            Row.millis(ofOne),
+                            Row.millis(cores / one - ofOne));
+        }
+    }
 
     private final ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
     private final Queue<Post> prepared = new ArrayDeque<>();
+    private final Map<Integer, List<Double>> timesByCopies = new HashMap<>();
+    private final List<Server> servers;
     private final List<Caller> copies;
     private final List<Callable<Post>> preparers;
 
-    private Copies(List<Caller> copies, List<Callable<Post>> preparers) {
+    private Copies(List<Server> servers, List<Caller> copies, List<Callable<Post>> preparers) {
+        this.servers = servers;
         this.copies = copies;
         this.preparers = preparers;
     }
@@ -52,7 +73,9 @@ final class Copies implements AutoCloseable {
         ReadyTasks ready = new ReadyTasks(first.port);
         Caller caller = new Caller(first, ready.bearer());
         return new Copies(
-                List.of(caller, caller.at(second)), List.of(inHito(ready), inHito(new ReadyTasks(second.port))));
+                List.of(first, second),
+                List.of(caller, caller.at(second)),
+                List.of(inHito(ready), inHito(new ReadyTasks(second.port))));
     }
 
     private static Callable<Post> inHito(ReadyTasks ready) {
@@ -66,7 +89,10 @@ final class Copies implements AutoCloseable {
     static Copies ofEngine(Server first, Server second) {
         Caller caller = new Caller(first, "");
         List<Caller> copies = List.of(caller, caller.at(second));
-        return new Copies(copies, copies.stream().map(Copies::inEngine).toList());
+        return new Copies(
+                List.of(first, second),
+                copies,
+                copies.stream().map(Copies::inEngine).toList());
     }
 
     private static Callable<Post> inEngine(Caller engine) {
@@ -81,9 +107,19 @@ final class Copies implements AutoCloseable {
     }
 
     Measured measure() throws Exception {
+        timesByCopies.clear();
         double[] medians =
                 Turns.medians(1, TURNS, PATIENCE, List.of(() -> complete(copies), () -> alone(0), () -> alone(1)));
-        return new Measured(medians[0], (medians[1] + medians[2]) / 2, medians[2] / medians[1]);
+        return new Measured(medians[0], (medians[1] + medians[2]) / 2, medians[2] / medians[1], time(2), time(1));
+    }
+
+    private double time(int asked) {
+        return Row.median(
+                timesByCopies.get(asked).stream().mapToDouble(it -> it).toArray());
+    }
+
+    private long processorTime() {
+        return servers.stream().mapToLong(it -> it.processorTime().toNanos()).sum();
     }
 
     private double alone(int copy) throws Exception {
@@ -109,7 +145,12 @@ final class Copies implements AutoCloseable {
                 return "";
             });
         }
-        return Completions.aSecond(threads, clients) * EACH;
+        long before = processorTime();
+        double aSecond = Completions.aSecond(threads, clients) * EACH;
+        timesByCopies
+                .computeIfAbsent(callers.size(), it -> new ArrayList<>())
+                .add((processorTime() - before) / (double) (CLIENTS * EACH));
+        return aSecond;
     }
 
     /** For all sides of a turn at once: preparing takes longer than completing, and the machine changes its pace meanwhile. */

@@ -141,6 +141,11 @@ final class Server implements AutoCloseable {
         throw new IllegalStateException("No answer from " + page + ":\n" + Files.readString(log));
     }
 
+    /** Of the application without its database, since it started. */
+    Duration processorTime() {
+        return process.info().totalCpuDuration().orElse(Duration.ZERO);
+    }
+
     /** Resident memory in MiB, of the application without its database; 0 where the system does not tell. */
     long resident() throws IOException {
         Path status = Path.of("/proc", String.valueOf(process.pid()), "status");

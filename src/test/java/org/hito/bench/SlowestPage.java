@@ -44,14 +44,22 @@ final class SlowestPage {
     /** Links are followed from these as well: behind others of their kind less lies, and some kinds of pages are missing. */
     private static final Set<String> LARGEST = Set.of("director /initiatives/{one}", "director /bodies/{council}");
 
-    /** No link leads to what people type: words that many have, and that none has. */
-    private static final List<Page> TYPED = Stream.of(
-                    "director /decisions?q=energia",
-                    "director /decisions?q=xylofon",
-                    "director /search?q=energia",
-                    "director /search?q=xylofon",
-                    "director /actors?q=montajes",
-                    "auditor /audit/search?words=energia")
+    /** No link leads to what people type: words that many have or none, short ones, and several that few or none have together. */
+    private static final List<String> WORDS =
+            List.of("energia", "xylofon", "de+la", "plan", "energia+electrica", "energia+turismo", "construccion+143");
+
+    private static final List<String> SEARCHES = List.of(
+            "director /decisions?q=",
+            "council1 /decisions?q=",
+            "director /search?q=",
+            "council1 /search?q=",
+            "director /actors?q=",
+            "director /initiatives?q=",
+            "director /cockpit?q=");
+
+    private static final List<Page> TYPED = Stream.concat(
+                    SEARCHES.stream().flatMap(search -> WORDS.stream().map(it -> search + it)),
+                    Stream.of("director /actors?q=montajes", "auditor /audit/search?words=energia"))
             .map(it -> new Page(it.split(" ")[0], it, it.split(" ")[1]))
             .toList();
 
