@@ -77,10 +77,14 @@ public final class Links {
         return found;
     }
 
+    static String withoutIds(String path) {
+        return path.replaceAll("[0-9a-f]{8}-[0-9a-f-]{27}", "{id}");
+    }
+
     /** Without ids, numbers and the values of its parameters. */
     private static String kind(String path) {
         String[] parts = path.split("\\?", 2);
-        String place = parts[0].replaceAll("[0-9a-f]{8}-[0-9a-f-]{27}", "{id}").replaceAll("/\\d[\\d-]*", "/{n}");
+        String place = withoutIds(parts[0]).replaceAll("/\\d[\\d-]*", "/{n}");
         return parts.length == 1
                 ? place
                 : Arrays.stream(parts[1].split("&"))

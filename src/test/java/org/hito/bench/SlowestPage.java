@@ -7,12 +7,14 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.hito.bench.Row.Aim;
 import org.hito.bench.data.GrowingPages;
 import org.hito.bench.data.GrowingPages.Page;
@@ -21,7 +23,7 @@ import org.hito.platform.database.TestServer;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/** Of all pages that links lead to, and those that grow with a community, the ones that take longest with the large data. */
+/** Of all pages that links and filters lead to, and those that grow with a community, the ones that take longest with the large data. */
 final class SlowestPage {
 
     private static final double AT_ONCE = Duration.ofMillis(100).toNanos();
@@ -44,24 +46,9 @@ final class SlowestPage {
     /** Links are followed from these as well: behind others of their kind less lies, and some kinds of pages are missing. */
     private static final Set<String> LARGEST = Set.of("director /initiatives/{one}", "director /bodies/{council}");
 
-    /** No link leads to what people type: words that many have or none, short ones, and several that few or none have together. */
-    private static final List<String> WORDS =
-            List.of("energia", "xylofon", "de+la", "plan", "energia+electrica", "energia+turismo", "construccion+143");
-
-    private static final List<String> SEARCHES = List.of(
-            "director /decisions?q=",
-            "council1 /decisions?q=",
-            "director /search?q=",
-            "council1 /search?q=",
-            "director /actors?q=",
-            "director /initiatives?q=",
-            "director /cockpit?q=");
-
-    private static final List<Page> TYPED = Stream.concat(
-                    SEARCHES.stream().flatMap(search -> WORDS.stream().map(it -> search + it)),
-                    Stream.of("director /actors?q=montajes", "auditor /audit/search?words=energia"))
-            .map(it -> new Page(it.split(" ")[0], it, it.split(" ")[1]))
-            .toList();
+    /** Filters that make a file or a proof, and an auditor's search for words, which shows its progress. */
+    private static final Pattern FILTERS_APART = Pattern.compile(
+            "^[^?]*(\\.[a-z]+\\?|making|export|verif|proof|erasure|duplicates)|^/audit/search\\?words=(?!energia$|xylofon$)");
 
     private SlowestPage() {}
 
@@ -81,14 +68,11 @@ final class SlowestPage {
                 .filter(it -> LARGEST.contains(it.name()))
                 .map(Page::path)
                 .toList();
-        pages.addAll(TYPED);
         Map<String, Person> readers = new HashMap<>();
         List<Links> ways = List.of(new Links(), new Links(largest));
         for (String name : READERS) {
             readers.put(name, new Person(large, name));
-            for (Links links : ways) {
-                pages.addAll(links.follow(name, readers.get(name)::page));
-            }
+            pages.addAll(found(name, readers.get(name), ways));
         }
         Map<String, Double> took = new HashMap<>();
         for (Page page : new LinkedHashSet<>(pages)) {
@@ -111,6 +95,27 @@ final class SlowestPage {
         table.note(slowest.stream()
                 .map(it -> it.getKey() + " " + Row.millis(it.getValue()))
                 .collect(Collectors.joining(", ", late + " take longer than the aim. The slowest pages: ", ".")));
+    }
+
+    private static List<Page> found(String name, Person reader, List<Links> ways) throws Exception {
+        List<Page> pages = new ArrayList<>();
+        Map<String, String> filtered = new LinkedHashMap<>();
+        for (Links links : ways) {
+            pages.addAll(links.follow(name, path -> {
+                Optional<String> page = reader.page(path);
+                page.stream()
+                        .flatMap(it -> Filters.on(path, it))
+                        .filter(it -> !FILTERS_APART.matcher(it).find())
+                        .forEach(it -> filtered.putIfAbsent(name + " " + Links.withoutIds(it), it));
+                return page;
+            }));
+        }
+        for (Map.Entry<String, String> one : filtered.entrySet()) {
+            if (reader.page(one.getValue()).isPresent()) {
+                pages.add(new Page(name, one.getKey(), one.getValue()));
+            }
+        }
+        return pages;
     }
 
     /** A page that takes less than half the aim at a first glance is not among the slowest. */

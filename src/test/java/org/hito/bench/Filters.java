@@ -1,0 +1,72 @@
+package org.hito.bench;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.web.util.HtmlUtils;
+
+/** Where the filters of a page lead, one field at a time: no link leads to what people choose and type. */
+final class Filters {
+
+    private static final Pattern FORM = Pattern.compile("<form([^>]*method=\"get\"[^>]*)>(.*?)</form>", Pattern.DOTALL);
+    private static final Pattern SELECT = Pattern.compile("<select([^>]*)>(.*?)</select>", Pattern.DOTALL);
+    private static final Pattern OPTION = Pattern.compile("<option([^>]*)>");
+    private static final Pattern INPUT = Pattern.compile("<input([^>]*)>");
+
+    /** Words that many have or none, short ones, and two that many have together or none. */
+    private static final List<String> WORDS =
+            List.of("energia", "xylofon", "de la", "energia electrica", "energia turismo");
+
+    private static final int OPTIONS = 8;
+
+    /** Asks for the same page as it stood, which {@link Links} does. */
+    private static final String EARLIER_DAY = "at";
+
+    private Filters() {}
+
+    /** @param path of the page, where a form leads that names no other */
+    static Stream<String> on(String path, String page) {
+        return FORM.matcher(page).results().flatMap(form -> {
+            String action = attribute(form, "action").orElse(path).replaceFirst("[?#].*", "");
+            return Stream.concat(
+                            SELECT.matcher(form.group(2)).results().flatMap(it -> asked(it, chosen(it))),
+                            INPUT.matcher(form.group(2)).results().flatMap(it -> asked(it, entered(it))))
+                    .map(it -> action + "?" + it);
+        });
+    }
+
+    private static Stream<String> asked(MatchResult field, Stream<String> values) {
+        return attribute(field, "name").filter(it -> !it.equals(EARLIER_DAY)).stream()
+                .flatMap(name -> values.map(it -> name + "=" + URLEncoder.encode(it, StandardCharsets.UTF_8)));
+    }
+
+    private static Stream<String> chosen(MatchResult select) {
+        return OPTION.matcher(select.group(2))
+                .results()
+                .flatMap(it -> attribute(it, "value").stream())
+                .limit(OPTIONS);
+    }
+
+    private static Stream<String> entered(MatchResult input) {
+        return switch (attribute(input, "type").orElse("text")) {
+            case "checkbox", "radio" -> attribute(input, "value").stream();
+            case "date" -> Stream.of(LocalDate.now(ZoneOffset.UTC).minusYears(1).toString());
+            case "text", "search" -> WORDS.stream();
+            default -> Stream.empty();
+        };
+    }
+
+    private static Optional<String> attribute(MatchResult tag, String name) {
+        return Pattern.compile("\\s" + name + "=\"([^\"]+)\"")
+                .matcher(tag.group(1))
+                .results()
+                .map(it -> HtmlUtils.htmlUnescape(it.group(1)))
+                .findFirst();
+    }
+}
