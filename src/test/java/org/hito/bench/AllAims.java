@@ -101,8 +101,8 @@ final class AllAims {
     }
 
     private void twoEngines() throws Exception {
-        try (Server first = engineAgain(small);
-                Server second = engineAgain(small);
+        try (Server first = engine(small);
+                Server second = engine(small);
                 Copies copies = Copies.ofEngine(first, second)) {
             Copies.Measured found = measure(copies);
             table.note(String.format(
@@ -179,17 +179,17 @@ final class AllAims {
         ServedDatabase served = new ServedDatabase(data);
         try (Connection superuser = served.superuser("postgres");
                 Statement statement = superuser.createStatement()) {
-            statement.execute("CREATE DATABASE engine");
+            if (!statement
+                    .executeQuery("SELECT FROM pg_database WHERE datname = 'engine'")
+                    .next()) {
+                statement.execute("CREATE DATABASE engine");
+            }
         }
-        return engineAgain(data);
-    }
-
-    private static Server engineAgain(Path data) throws Exception {
         return Server.of(
                 EngineRest.class,
                 "/engine",
                 data.resolveSibling(data.getFileName() + "-engine.log"),
-                new ServedDatabase(data).address("engine"));
+                served.address("engine"));
     }
 
     void weight(Server server) throws IOException {
