@@ -313,6 +313,10 @@ final class RecordPairs {
                 pair.kept.forEach(kept -> found.accept(key, told, kept));
                 return;
             }
+            if (pair.told.size() == 1 && pair.kept.size() == 1) {
+                found.accept(key, pair.told.remove(0), pair.kept.remove(0));
+                return;
+            }
             for (int agreed = kind.fields().size(); agreed >= 0; agreed--) {
                 int least = agreed;
                 pair.kept.removeIf(kept -> {
