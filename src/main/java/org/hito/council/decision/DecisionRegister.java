@@ -38,7 +38,7 @@ public class DecisionRegister {
                CASE WHEN (SELECT bool_or(%s) FROM council_round_seat s WHERE s.round = r.id) THEN '' ELSE i.search_text END)
                LIKE ALL (:words))
             """
-                    .formatted(SearchWords.plainSql("c.text"), DecisionRows.RECUSED);
+                    .formatted(SearchWords.plainSql("c.text"), ReaderScope.STANDS_ASIDE);
 
     private static final String ROUNDS =
             "SELECT r.id FROM council_round r JOIN council_item i ON i.id = r.item WHERE r.status = 'CLOSED'";

@@ -1,14 +1,12 @@
 package org.hito.council.decision;
 
+import org.hito.council.item.ReaderScope;
 import org.hito.platform.Rows;
 
 /** One statement for decisions with everything that the register says of them. It names the reader {@code :person}. */
 final class DecisionRows {
 
     static final Rows<Decision> ROW = Rows.of(Decision.class);
-
-    /** The reader has {@code council_round_seat s} and stands aside, so the papers are closed to them. */
-    static final String RECUSED = ":person IN (s.holder, s.substitute) AND s.recusal IN ('DECLARED', 'CLAIMED')";
 
     static final String DECISIONS =
             """
@@ -46,7 +44,7 @@ final class DecisionRows {
               ORDER BY o.submitted_at DESC, x.number DESC LIMIT 1) newer ON true
             WHERE r.status = 'CLOSED'
             """
-                    .formatted(RECUSED);
+                    .formatted(ReaderScope.STANDS_ASIDE);
 
     private DecisionRows() {}
 }

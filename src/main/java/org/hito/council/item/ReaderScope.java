@@ -36,14 +36,18 @@ public class ReaderScope {
      */
     private static final String ROLL = "hito_past.roll_today";
 
+    /** The person {@code :person} has the seat {@code s} on the roll of a round, and is recused there. */
+    public static final String STANDS_ASIDE =
+            ":person IN (s.holder, s.substitute) AND s.recusal IN ('DECLARED', 'CLAIMED')";
+
     /** The person {@code :person} is recused today in the last round of {@code council_item i}, whatever an earlier one says. */
     public static final String RECUSED =
             """
             EXISTS (SELECT 1 FROM %s s
-              WHERE :person IN (s.holder, s.substitute) AND s.recusal IN ('DECLARED', 'CLAIMED') AND s.round = (
+              WHERE %s AND s.round = (
                 SELECT r.id FROM hito_past.rounds_today r WHERE r.item = i.id ORDER BY r.number DESC LIMIT 1))
             """
-                    .formatted(ROLL);
+                    .formatted(ROLL, STANDS_ASIDE);
 
     /**
      * Any of the ways by which {@link #over} finds something: for whoever has none, as administrators, no list is gone through. Rolls are
