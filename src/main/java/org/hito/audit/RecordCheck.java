@@ -107,7 +107,11 @@ public class RecordCheck {
         if (kinds.isEmpty()) {
             List<Difference> found = others(page).toList();
             if (!found.isEmpty() || !last.isEmpty()) {
-                Set<String> records = kinds(it -> true).stream().map(Kind::name).collect(Collectors.toSet());
+                Set<String> records = catalogue.obtain().values().stream()
+                        .flatMap(List::stream)
+                        .filter(it -> !it.repeated())
+                        .map(Kind::name)
+                        .collect(Collectors.toSet());
                 remember(it -> page.equals(it.path()) && !records.contains(it.kind()), found);
             }
             return found;
