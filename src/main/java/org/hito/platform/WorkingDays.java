@@ -87,14 +87,7 @@ public class WorkingDays implements WorkingCalendar {
 
     /** The last second of the n-th working day after the day of that moment. */
     public Instant endOfWorkingDay(int days, Instant after) {
-        LocalDate day = calendar.dayOf(after);
-        for (int left = days; left > 0; ) {
-            day = day.plusDays(1);
-            if (isWorkingDay(day)) {
-                left--;
-            }
-        }
-        return calendar.endOf(day);
+        return calendar.endOf(plus(calendar.dayOf(after), Math.max(0, days)));
     }
 
     /** The last second of that day, or of the next working one if it is none. */
