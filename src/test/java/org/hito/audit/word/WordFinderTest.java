@@ -45,12 +45,7 @@ class WordFinderTest {
                         .toList(),
                 List.of("w.words LIKE ANY (" + finder.texts(List.of("%xilofono%")) + ")"));
 
-        assertThat(finder.newest(jdbc, 10))
-                .extracting(WordFinder.Found::seq)
-                .containsExactlyElementsOf(LongStream.iterate(having, it -> it > 0, it -> it - 1)
-                        .limit(10)
-                        .boxed()
-                        .toList());
+        assertNewestFrom(having, finder);
     }
 
     /** The newest of those that tell of a thing stand before, around or behind the last entry that is looked up one by one. */
@@ -84,6 +79,10 @@ class WordFinderTest {
             finder.about(List.of(), List.of("w.words LIKE ANY (" + finder.texts(List.of("%xilofono%")) + ")"));
         }
 
+        assertNewestFrom(having, finder);
+    }
+
+    private void assertNewestFrom(int having, WordFinder finder) {
         assertThat(finder.newest(jdbc, 10))
                 .extracting(WordFinder.Found::seq)
                 .containsExactlyElementsOf(LongStream.iterate(having, it -> it > 0, it -> it - 1)
