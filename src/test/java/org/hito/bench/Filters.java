@@ -21,7 +21,7 @@ final class Filters {
 
     /** Words that many have or none, short ones, and two that many have together or none. */
     private static final List<String> WORDS =
-            List.of("energia", "xylofon", "de la", "energia electrica", "energia turismo");
+            List.of("energia", "montajes", "xylofon", "de la", "energia electrica", "energia turismo");
 
     private static final int OPTIONS = 8;
 
