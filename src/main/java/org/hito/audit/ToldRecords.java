@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.hito.audit.TrailedRecords.Kind;
 import org.hito.audit.TrailedRecords.Row;
 import org.hito.platform.Ids;
+import org.hito.platform.database.Among;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.core.JacksonException;
@@ -65,14 +66,8 @@ final class ToldRecords {
         if (streams == null) {
             return read(kinds, "", (Object) events(kinds));
         }
-        // PostgreSQL keeps its plan for one history, and makes a new one for each array
-        return streams.size() == 1
-                ? read(
-                        kinds,
-                        "AND e.stream = ?",
-                        events(kinds),
-                        streams.iterator().next())
-                : read(kinds, "AND e.stream = ANY (?)", events(kinds), streams.toArray(String[]::new));
+        Among.Asked asked = Among.these(streams.toArray(String[]::new));
+        return read(kinds, "AND e.stream = " + asked.sql(), events(kinds), asked.value());
     }
 
     /**

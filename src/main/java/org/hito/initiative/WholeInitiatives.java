@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.platform.Rows;
 import org.hito.platform.StoredWord;
+import org.hito.platform.database.Among;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -42,11 +43,11 @@ class WholeInitiatives {
         if (ids.isEmpty()) {
             return List.of();
         }
-        // PostgreSQL keeps its plan for one id, and makes a new one for each array
-        JdbcClient.StatementSpec read = ids.size() == 1
-                ? jdbc.sql(READ + "?").param(ids.iterator().next())
-                : jdbc.sql(READ + "ANY (?)").param(ids.toArray(UUID[]::new));
-        return read.query((row, n) -> ROWS.mapRow(row, n).initiative()).list();
+        Among.Asked asked = Among.these(ids.toArray(UUID[]::new));
+        return jdbc.sql(READ + asked.sql())
+                .param(asked.value())
+                .query((row, n) -> ROWS.mapRow(row, n).initiative())
+                .list();
     }
 
     private record Read(

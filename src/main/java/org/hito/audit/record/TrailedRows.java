@@ -18,6 +18,7 @@ import org.hito.audit.TrailedRecords.Row;
 import org.hito.audit.TrailedRecords.Rows;
 import org.hito.audit.TrailedRecords.Share;
 import org.hito.platform.PastMoment;
+import org.hito.platform.database.Among;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -146,13 +147,9 @@ public class TrailedRows {
             if (!tellsInitiatives()) {
                 return List.of();
             }
-            // PostgreSQL keeps its plan for one id, and makes a new one for each array
-            return read(
-                    initiatives.length == 1
-                            ? jdbc.sql(query + " WHERE it." + INITIATIVE + " = ?")
-                                    .param(initiatives[0])
-                            : jdbc.sql(query + " WHERE it." + INITIATIVE + " = ANY (?)")
-                                    .param(initiatives));
+            Among.Asked asked = Among.these(initiatives);
+            return read(jdbc.sql(query + " WHERE it." + INITIATIVE + " = " + asked.sql())
+                    .param(asked.value()));
         }
 
         /** The ids are written out: a plan for any two of them would expect a handful of rows between. */
