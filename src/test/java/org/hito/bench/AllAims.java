@@ -82,16 +82,17 @@ final class AllAims {
         }
     }
 
-    /** Both are new, so that Java has translated as much of one as of the other. */
+    /** All are new, so that Java has translated as much of one as of the others. */
     private void twoCopies() throws Exception {
         try (Server first = copy("first");
                 Server second = copy("second");
-                Copies copies = Copies.ofHito(first, second)) {
+                Server apart = Server.hito(small.resolveSibling("apart"), new ServedDatabase(small).another("apart"));
+                Copies copies = Copies.ofHito(first, second, apart)) {
             Copies.Measured found = measure(copies);
             table.add(Row.of(
                     "completions by REST, " + Copies.CLIENTS + " clients, two copies of Hito beside one",
-                    found.both(),
-                    found.one(),
+                    found.both().aSecond(),
+                    found.one().aSecond(),
                     Row::aSecond,
                     Aim.atLeast(0.95),
                     found.control()));
@@ -107,10 +108,8 @@ final class AllAims {
             Copies.Measured found = measure(copies);
             table.note(String.format(
                     Locale.ROOT,
-                    "Two copies of the engine's own interface complete %s, one %s: %.2f, A/A %.2f. %s",
-                    Row.aSecond(found.both()),
-                    Row.aSecond(found.one()),
-                    found.both() / found.one(),
+                    "Two copies of the engine's own interface beside one: %.2f, A/A %.2f. %s",
+                    found.both().aSecond() / found.one().aSecond(),
                     found.control(),
                     found.times()));
         }

@@ -31,7 +31,12 @@ final class Caller {
 
     /** The same client at another copy. */
     Caller at(Server server) {
-        return new Caller(client, server, bearer);
+        return at(server, bearer);
+    }
+
+    /** The same client at a server that knows it by something else. */
+    Caller at(Server server, String known) {
+        return new Caller(client, server, known);
     }
 
     String get(String path) throws IOException, InterruptedException {

@@ -2,6 +2,7 @@ package org.hito.bench;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
@@ -13,6 +14,10 @@ final class Turns {
     /** Work that answers how much it took, or how much came of it. */
     interface Work {
         double measure() throws Exception;
+    }
+
+    interface Preparation {
+        void make() throws Exception;
     }
 
     /** What takes longer gets fewer turns. */
@@ -29,23 +34,44 @@ final class Turns {
 
     /** @param patience after which no more turns are begun */
     static double[] medians(int warm, int turns, Duration patience, List<Work> all) throws Exception {
-        round(warm, 1, patience, all);
-        List<double[]> seen = round(turns, FEWEST, patience, all);
-        double[] medians = new double[all.size()];
-        for (int i = 0; i < medians.length; i++) {
-            int side = i;
-            medians[i] = Row.median(seen.stream().mapToDouble(it -> it[side]).toArray());
-        }
-        return medians;
+        round(warm, 1, patience, () -> {}, all);
+        return medians(round(turns, FEWEST, patience, () -> {}, all));
     }
 
-    private static List<double[]> round(int turns, int fewest, Duration patience, List<Work> all) throws Exception {
+    /**
+     * The median of each, had the machine kept one pace: it changes by more from turn to turn than the sides differ within one.
+     *
+     * @param before each turn, and not measured
+     */
+    static double[] atOnePace(int turns, Duration patience, Preparation before, List<Work> all) throws Exception {
+        List<double[]> seen = round(turns, FEWEST, patience, before, all);
+        double usual = Row.median(seen.stream().mapToDouble(Turns::pace).toArray());
+        return medians(seen.stream()
+                .map(turn ->
+                        Arrays.stream(turn).map(it -> it * usual / pace(turn)).toArray())
+                .toList());
+    }
+
+    private static double pace(double[] turn) {
+        return Arrays.stream(turn).sum();
+    }
+
+    private static double[] medians(List<double[]> seen) {
+        return IntStream.range(0, seen.get(0).length)
+                .mapToDouble(side ->
+                        Row.median(seen.stream().mapToDouble(it -> it[side]).toArray()))
+                .toArray();
+    }
+
+    private static List<double[]> round(int turns, int fewest, Duration patience, Preparation before, List<Work> all)
+            throws Exception {
         List<double[]> seen = new ArrayList<>();
         List<Integer> order =
                 new ArrayList<>(IntStream.range(0, all.size()).boxed().toList());
         Random chance = new Random(turns);
         long end = System.nanoTime() + patience.toNanos();
         while (seen.size() < turns && (seen.size() < fewest || System.nanoTime() < end)) {
+            before.make();
             double[] turn = new double[all.size()];
             // what follows work of its own server is a fifth quicker, so none always follows the same
             Collections.shuffle(order, chance);

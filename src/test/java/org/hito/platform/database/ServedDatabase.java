@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 
 /** The database of a Hito that runs in another process, by what lies in its data folder. */
@@ -28,10 +29,23 @@ public final class ServedDatabase {
 
     /** What another copy of Hito needs to work on it too. */
     public List<String> settings() throws IOException {
+        return settings(TestServer.DATABASE);
+    }
+
+    /** Makes an empty database on the same server, and answers what a Hito needs to work on that. */
+    public List<String> another(String name) throws SQLException, IOException {
+        try (Connection superuser = superuser("postgres");
+                Statement statement = superuser.createStatement()) {
+            statement.execute("CREATE DATABASE " + name + " OWNER " + EmbeddedDatabase.OWNER);
+        }
+        return settings(name);
+    }
+
+    private List<String> settings(String name) throws IOException {
         Passwords passwords = Passwords.readOrCreate(folder.resolve("passwords.properties"));
         return List.of(
                 "--spring.profiles.active=demo",
-                "--spring.datasource.url=" + url(TestServer.DATABASE),
+                "--spring.datasource.url=" + url(name),
                 "--spring.datasource.username=" + EmbeddedDatabase.APPLICATION,
                 "--spring.datasource.password=" + passwords.application(),
                 "--spring.flyway.user=" + EmbeddedDatabase.OWNER,

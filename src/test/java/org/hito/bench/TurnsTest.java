@@ -1,0 +1,28 @@
+package org.hito.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class TurnsTest {
+
+    /** Each side by itself has the medians 200 and 90: a disturbance has met one of them in the turn of the middle pace. */
+    @Test
+    void aMachineThatChangesItsPaceDoesNotChangeTheRatio() throws Exception {
+        double[][] turns = {{100, 90}, {200, 80}, {300, 270}};
+        AtomicInteger turn = new AtomicInteger(-1);
+
+        double[] found = Turns.atOnePace(
+                turns.length,
+                Duration.ofDays(1),
+                turn::incrementAndGet,
+                List.of(() -> turns[turn.get()][0], () -> turns[turn.get()][1]));
+
+        assertThat(found[1] / found[0]).isCloseTo(0.9, within(1e-9));
+        assertThat(found[0] + found[1]).isCloseTo(280, within(1e-9));
+    }
+}
