@@ -1,6 +1,5 @@
 package org.hito.project.register;
 
-import java.util.Arrays;
 import java.util.List;
 import org.hito.platform.PageOf;
 import org.springframework.stereotype.Component;
@@ -21,13 +20,8 @@ public class ProjectBoard {
     public record Column(ProjectStage stage, PageOf<ProjectSummary> cards) {}
 
     public List<Column> of(ProjectFilter filter) {
-        return Arrays.stream(ProjectStage.values())
-                .map(stage -> new Column(
-                        stage,
-                        list.page(
-                                new ProjectFilter(filter.initiative(), stage, filter.status(), filter.kind()),
-                                null,
-                                CARDS)))
+        return list.ofEachStage(filter, CARDS).entrySet().stream()
+                .map(it -> new Column(it.getKey(), it.getValue()))
                 .toList();
     }
 }

@@ -5,9 +5,12 @@ import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.LocalDate;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.initiative.InitiativeChoice;
 import org.hito.initiative.InitiativeChoices;
 import org.hito.platform.Cursor;
@@ -58,23 +61,56 @@ public class ProjectList {
     public PageOf<ProjectSummary> page(ProjectFilter filter, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
         // which ones is read from an index alone: whoever sees few of many would have all of them read
-        List<ProjectSummary> rows = reached(
+        List<ProjectSummary> rows = filtered(
+                        filter,
                         SELECT + " WHERE p.id IN (SELECT p.id FROM project p",
-                        (filter.initiative() == null ? "" : " AND p.initiative = :initiative")
-                                + (filter.stage() == null ? "" : " AND " + STAGE + " = :stage")
-                                + (filter.status() == null ? "" : " AND p.status = :status")
-                                + (filter.kind() == null ? "" : " AND p.kind = :kind")
+                        (filter.stage() == null ? "" : " AND " + STAGE + " = :stage")
                                 + (cursor == null ? "" : " AND (p.proposed_at, p.id) < (:at, :id)")
                                 + NEWEST + " LIMIT :rows)" + NEWEST)
-                .param("initiative", filter.initiative())
                 .param("stage", name(filter.stage()))
-                .param("status", name(filter.status()))
-                .param("kind", name(filter.kind()))
                 .param("at", cursor == null ? null : Timestamp.from(cursor.instant(0)))
                 .param("id", cursor == null ? null : cursor.id(1))
                 .param("rows", limit + 1)
                 .query(this::summary)
                 .list();
+        return cut(rows, limit);
+    }
+
+    /** The first page of each stage, whichever the filter names, in one statement: planning it takes longer than answering. */
+    Map<ProjectStage, PageOf<ProjectSummary>> ofEachStage(ProjectFilter filter, int limit) {
+        List<ProjectSummary> rows = filtered(
+                        filter,
+                        SELECT
+                                + " WHERE p.id = ANY (ARRAY(SELECT newest.id FROM unnest(CAST(:stages AS text[])) AS asked (stage)"
+                                + " CROSS JOIN LATERAL (SELECT p.id FROM project p",
+                        " AND " + STAGE + " = asked.stage" + NEWEST + " LIMIT :rows) newest))" + NEWEST)
+                .param(
+                        "stages",
+                        Stream.of(ProjectStage.values()).map(Enum::name).toArray(String[]::new))
+                .param("rows", limit + 1)
+                .query(this::summary)
+                .list();
+        Map<ProjectStage, PageOf<ProjectSummary>> pages = new EnumMap<>(ProjectStage.class);
+        for (ProjectStage stage : ProjectStage.values()) {
+            pages.put(stage, cut(rows.stream().filter(it -> it.stage() == stage).toList(), limit));
+        }
+        return pages;
+    }
+
+    /** By all but the stage. */
+    private JdbcClient.StatementSpec filtered(ProjectFilter filter, String select, String rest) {
+        return reached(
+                        select,
+                        (filter.initiative() == null ? "" : " AND p.initiative = :initiative")
+                                + (filter.status() == null ? "" : " AND p.status = :status")
+                                + (filter.kind() == null ? "" : " AND p.kind = :kind")
+                                + rest)
+                .param("initiative", filter.initiative())
+                .param("status", name(filter.status()))
+                .param("kind", name(filter.kind()));
+    }
+
+    private static PageOf<ProjectSummary> cut(List<ProjectSummary> rows, int limit) {
         return PageOf.cut(rows, limit, it -> Cursor.of(it.proposedAt(), it.id()));
     }
 
