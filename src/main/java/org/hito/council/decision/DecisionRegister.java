@@ -28,15 +28,16 @@ import org.springframework.transaction.annotation.Transactional;
 public class DecisionRegister {
 
     /**
-     * What of a decision is searched; papers only where the reader may open them. It stands in a subquery, of which PostgreSQL cannot
-     * guess how few pass: for several words it expects next to none, and gathers all decisions before it takes the first.
+     * What of a decision is searched; papers only where the reader may open them, which is asked of hits alone. It stands in a
+     * subquery, of which PostgreSQL cannot guess how few pass: for several words it expects next to none, and gathers all decisions before
+     * it takes the first.
      */
     private static final String WORDS =
             """
-             AND (SELECT concat_ws(' ', i.search_title, (SELECT its.search_text FROM initiative its WHERE its.id = i.initiative),
-               (SELECT string_agg(%s, ' ') FROM council_condition c WHERE c.round = r.id),
-               CASE WHEN (SELECT bool_or(%s) FROM council_round_seat s WHERE s.round = r.id) THEN '' ELSE i.search_text END)
-               LIKE ALL (:words))
+             AND (SELECT concat_ws(' ', known.text, i.search_text) LIKE ALL (:words) AND (known.text LIKE ALL (:words)
+                 OR (SELECT bool_or(%2$s) FROM council_round_seat s WHERE s.round = r.id) IS NOT TRUE)
+               FROM (SELECT concat_ws(' ', i.search_title, (SELECT its.search_text FROM initiative its WHERE its.id = i.initiative),
+                 (SELECT string_agg(%1$s, ' ') FROM council_condition c WHERE c.round = r.id)) AS text OFFSET 0) known)
             """
                     .formatted(SearchWords.plainSql("c.text"), ReaderScope.STANDS_ASIDE);
 
