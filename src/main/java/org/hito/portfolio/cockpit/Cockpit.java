@@ -29,7 +29,6 @@ import org.hito.platform.PageOf;
 import org.hito.portfolio.Delay;
 import org.hito.portfolio.cockpit.MoneySums.Money;
 import org.hito.portfolio.cockpit.Stations.Station;
-import org.hito.portfolio.cockpit.WhatWaits.Waits;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -43,7 +42,6 @@ public class Cockpit {
      *
      * @param lateBy working days since the planned day of the running phase; 0 where it is not late, and while it rests
      * @param waiting the longest waiting first
-     * @param waits how many things wait, told or not
      * @param money by currency
      * @param council that decides, or null: it is closed, or no body has it before it
      */
@@ -52,7 +50,6 @@ public class Cockpit {
             int lateBy,
             List<Station> stations,
             List<Waiting> waiting,
-            int waits,
             List<Money> money,
             @Nullable Council council) {}
 
@@ -102,18 +99,12 @@ public class Cockpit {
     /** By name; initiatives of which the reader may know the name only are left out. */
     @Transactional(readOnly = true)
     public PageOf<Line> page(InitiativeList.Filter filter, @Nullable String after, int limit) {
-        return page(filter, after, limit, Integer.MAX_VALUE);
-    }
-
-    /** @param told so many of the things that wait in each */
-    @Transactional(readOnly = true)
-    public PageOf<Line> page(InitiativeList.Filter filter, @Nullable String after, int limit, int told) {
         return initiatives
                 .page(filter, after, limit)
-                .with(found -> lines(found.stream().filter(Row::whole).toList(), told));
+                .with(found -> lines(found.stream().filter(Row::whole).toList()));
     }
 
-    private List<Line> lines(List<Row> rows, int told) {
+    private List<Line> lines(List<Row> rows) {
         Set<UUID> ids = rows.stream().map(Row::id).collect(toSet());
         if (ids.isEmpty()) {
             return List.of();
@@ -122,12 +113,11 @@ public class Cockpit {
         List<Round> votes = rounds.openIn(ids);
         Set<String> asked = votes.stream().map(it -> it.item().id().toString()).collect(toSet());
         List<TaskRow> open = tasks.openIn(ids);
-        Map<UUID, Waits> waiting = whatWaits.of(
+        Map<UUID, List<Waiting>> waiting = whatWaits.of(
                 open.stream()
                         .filter(it -> atWork.contains(it.initiative()) || asked.contains(it.businessKey()))
                         .toList(),
-                atWork,
-                told);
+                atWork);
         Map<UUID, List<Money>> money = moneySums.of(ids);
         Map<UUID, Council> councils = councils(rows);
         Map<UUID, Next> next = new HashMap<>();
@@ -142,8 +132,7 @@ public class Cockpit {
                         it,
                         delay.of(it),
                         stations.getOrDefault(it.id(), List.of()),
-                        waiting.getOrDefault(it.id(), Waits.NONE).longest(),
-                        waiting.getOrDefault(it.id(), Waits.NONE).count(),
+                        waiting.getOrDefault(it.id(), List.of()),
                         money.getOrDefault(it.id(), List.of()),
                         councils.get(it.id())))
                 .toList();
