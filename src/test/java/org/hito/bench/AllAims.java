@@ -3,8 +3,6 @@ package org.hito.bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -176,14 +174,7 @@ final class AllAims {
 
     static Server engine(Path data) throws Exception {
         ServedDatabase served = new ServedDatabase(data);
-        try (Connection superuser = served.superuser("postgres");
-                Statement statement = superuser.createStatement()) {
-            if (!statement
-                    .executeQuery("SELECT FROM pg_database WHERE datname = 'engine'")
-                    .next()) {
-                statement.execute("CREATE DATABASE engine");
-            }
-        }
+        served.make("engine");
         return Server.of(
                 EngineRest.class,
                 "/engine",

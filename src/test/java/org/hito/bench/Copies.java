@@ -18,7 +18,7 @@ import org.hito.journey.ReadyTasks.Ready;
 
 /**
  * Two copies of a server on one database, which share its tasks, beside one of them alone on the same cores. Where a third has a
- * database of its own, it works beside the first as well: that pair shares nothing but the machine.
+ * database of its own, it works beside the first as well: that pair shares the cores and PostgreSQL, but no data.
  */
 final class Copies implements AutoCloseable {
 

@@ -32,12 +32,21 @@ public final class ServedDatabase {
         return settings(TestServer.DATABASE);
     }
 
-    /** Makes an empty database on the same server, and answers what a Hito needs to work on that. */
-    public List<String> another(String name) throws SQLException, IOException {
+    /** Makes an empty database on the same server, unless there is one of that name. */
+    public void make(String name) throws SQLException, IOException {
         try (Connection superuser = superuser("postgres");
                 Statement statement = superuser.createStatement()) {
-            statement.execute("CREATE DATABASE " + name + " OWNER " + EmbeddedDatabase.OWNER);
+            if (!statement
+                    .executeQuery("SELECT FROM pg_database WHERE datname = '" + name + "'")
+                    .next()) {
+                statement.execute("CREATE DATABASE " + name + " OWNER " + EmbeddedDatabase.OWNER);
+            }
         }
+    }
+
+    /** What a Hito needs to work on a database of its own on the same server, which is made for it. */
+    public List<String> another(String name) throws SQLException, IOException {
+        make(name);
         return settings(name);
     }
 
