@@ -29,6 +29,8 @@ public class HistorySearch {
     /** What must not stand around a match. PostgreSQL is slow to look for it, so a row is first asked without. */
     private static final Pattern AROUND = Pattern.compile("\\(\\?<?![^()]*\\)");
 
+    private static final String READ = "audit.read";
+
     /**
      * A word that somebody typed.
      *
@@ -87,9 +89,7 @@ public class HistorySearch {
         if (sought.people() != null) {
             finder.about(sought.people(), List.of());
         }
-        if (!sought.kinds().isEmpty()) {
-            finder.about(sought.kinds(), List.of());
-        }
+        finder.ofKinds(sought.kinds());
         sought.words().forEach(it -> having(finder, it));
         List<Place> places = finder.newest(jdbc, limit + 1).stream()
                 .map(it -> new Place(it.stream(), it.seq()))
@@ -104,7 +104,7 @@ public class HistorySearch {
     private static void bound(WordFinder finder, Sought sought, @Nullable Cursor cursor) {
         // whoever names a fingerprint wants its entry, whatever it tells
         finder.within(Stream.concat(
-                        Stream.of("w.event <> ALL (" + finder.texts(sought.without()) + ")"),
+                        Stream.of(without(finder, sought.without())),
                         sought.words().stream().flatMap(it -> at(finder, it.places())))
                 .collect(Collectors.joining(" OR ")));
         if (sought.from() != null) {
@@ -120,6 +120,12 @@ public class HistorySearch {
                             finder.value(cursor.part(1)),
                             finder.value(cursor.number(2))));
         }
+    }
+
+    /** Readings are written out, so that PostgreSQL takes the index that has none. */
+    private static String without(WordFinder finder, Collection<String> events) {
+        return (events.contains(READ) ? "w.event <> '" + READ + "' AND " : "") + "w.event <> ALL ("
+                + finder.texts(events) + ")";
     }
 
     /** An entry has a word in its data or its sentence, or is by, about or within something that is called so. */

@@ -53,6 +53,15 @@ public final class WordFinder {
     private static final String LOOKED_UP =
             "EXISTS (SELECT 1 FROM (%s) it WHERE it.id = ANY (CAST(w.about[4:] AS uuid[])) OFFSET 0)";
 
+    /** Each event that there is takes one step through the index, and those of these kinds give their newest. */
+    private static final String AMONG_KINDS =
+            """
+            WITH RECURSIVE told (event) AS (SELECT min(event) FROM audit_word
+              UNION ALL SELECT (SELECT min(event) FROM audit_word WHERE event > told.event) FROM told WHERE told.event IS NOT NULL)
+            SELECT w.stream, w.seq FROM told CROSS JOIN LATERAL (SELECT w.stream, w.seq, w.at FROM audit_word w WHERE w.event = told.event%1$s
+            """
+                    + FIRST + "%3$d) w WHERE audit_about(told.event, NULL, '', '') && %2$s" + FIRST + "%3$d";
+
     /** Where an entry stands. */
     public record Found(String stream, long seq) {}
 
@@ -64,6 +73,7 @@ public final class WordFinder {
     private final StringBuilder byIndex = new StringBuilder();
     private boolean indexed;
     private @Nullable String many;
+    private Collection<String> kinds = List.of();
 
     /** Answers what stands for it in a condition. */
     public String value(Object value) {
@@ -82,8 +92,13 @@ public final class WordFinder {
         bounds.append(" AND (").append(condition).append(')');
     }
 
+    /** Entries are of one of these events, or of what stands before their dot; none for all. */
+    public void ofKinds(Collection<String> kinds) {
+        this.kinds = kinds;
+    }
+
     /**
-     * Entries are of one of these kinds, or by or about one of these ids.
+     * Entries are of one of these events, or by or about one of these ids.
      *
      * @param otherwise conditions that do as well, each of which an index answers
      */
@@ -113,6 +128,17 @@ public final class WordFinder {
     }
 
     public List<Found> newest(JdbcClient jdbc, int rows) {
+        if (kinds.isEmpty()) {
+            return meetingAll(jdbc, rows);
+        }
+        if (many == null && rowByRow.isEmpty()) {
+            return read(jdbc, AMONG_KINDS.formatted(bounds, texts(kinds), rows));
+        }
+        about(kinds, List.of());
+        return meetingAll(jdbc, rows);
+    }
+
+    private List<Found> meetingAll(JdbcClient jdbc, int rows) {
         String lookedUp = many == null ? "true" : LOOKED_UP.formatted(many);
         if (indexed) {
             List<Found> newest = read(jdbc, AMONG_NEWEST.formatted(bounds, rowByRow + " AND " + lookedUp, rows));

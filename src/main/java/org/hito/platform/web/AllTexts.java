@@ -1,5 +1,6 @@
 package org.hito.platform.web;
 
+import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
@@ -21,6 +22,8 @@ public class AllTexts extends ReloadableResourceBundleMessageSource {
 
     /** Texts as they are searched, by their keys: they stay the same while Hito runs. */
     private final Map<Locale, Map<String, String>> plain = new ConcurrentHashMap<>();
+
+    private final Map<String, SortedSet<String>> behind = new ConcurrentHashMap<>();
 
     /** Texts of a language that go before those of the product; an empty one takes the text away. */
     public void putFirst(Map<String, String> texts, Locale language) {
@@ -57,6 +60,10 @@ public class AllTexts extends ReloadableResourceBundleMessageSource {
 
     /** What stands behind a prefix in the keys that begin with it, by alphabet. */
     public SortedSet<String> behind(String prefix) {
+        return behind.computeIfAbsent(prefix, it -> Collections.unmodifiableSortedSet(endsOfKeys(it)));
+    }
+
+    private SortedSet<String> endsOfKeys(String prefix) {
         return texts(Locale.ROOT)
                 .map(it -> String.valueOf(it.getKey()))
                 .filter(it -> it.startsWith(prefix))

@@ -82,6 +82,32 @@ class WordFinderTest {
         assertNewestFrom(having, finder);
     }
 
+    /** The oldest entries are of two events of one kind in turn, and all that are newer of another. */
+    @ParameterizedTest
+    @CsvSource({"0, false", "3, false", "300, false", "3, true", "300, true"})
+    void aKindGivesTheNewestOfAllItsEvents(int having, boolean withWord) {
+        jdbc.sql(
+                        """
+                        INSERT INTO audit_word (stream, seq, at, event, words, about)
+                        SELECT :stream, n, timestamptz '1990-01-01' + n / 4 * interval '1 second', event, 'un xilofono', audit_about(event, NULL, '', '')
+                        FROM generate_series(1, 600) n, LATERAL (SELECT CASE WHEN n <= :having THEN 'a.' || n % 2 ELSE 'ab.0' END) it (event)
+                        """)
+                .param("stream", STREAM)
+                .param("having", having)
+                .update();
+
+        for (List<String> kinds : List.of(List.of("a"), List.of("a.0", "a.1"), List.of("a", "a.1"))) {
+            WordFinder finder = new WordFinder();
+            finder.within("w.stream = " + finder.value(STREAM));
+            finder.ofKinds(kinds);
+            if (withWord) {
+                finder.about(List.of(), List.of("w.words LIKE ANY (" + finder.texts(List.of("%xilofono%")) + ")"));
+            }
+
+            assertNewestFrom(having, finder);
+        }
+    }
+
     private void assertNewestFrom(int having, WordFinder finder) {
         assertThat(finder.newest(jdbc, 10))
                 .extracting(WordFinder.Found::seq)
