@@ -15,6 +15,7 @@ import org.springframework.jdbc.support.SqlValue;
 public final class SearchWords {
 
     private static final int LONGEST = 100;
+    private static final int TELLING = 3;
     private static final int NEVER_KEPT = 0;
     private static final Pattern TRIGRAM = Pattern.compile("[\\p{L}\\p{N}]{3}");
     private static final Pattern ACCENT = Pattern.compile("\\p{M}");
@@ -58,14 +59,14 @@ public final class SearchWords {
 
     /** The one of {@link #patterns} that fits the fewest texts, as far as its length tells: an index takes a single one. */
     public static String longest(String typed) {
-        return longest(typed, 1).stream().findFirst().orElse("%");
+        return telling(typed).stream().findFirst().orElse("%");
     }
 
-    /** So many of them, the longest first. */
-    public static List<String> longest(String typed, int most) {
+    /** The longest few of them, in that order: they tell most, and each costs a look through an index. */
+    public static List<String> telling(String typed) {
         return Arrays.stream(patterns(typed))
                 .sorted(Comparator.comparingInt(String::length).reversed())
-                .limit(most)
+                .limit(TELLING)
                 .toList();
     }
 
@@ -74,7 +75,12 @@ public final class SearchWords {
      * letters, and a plan that was kept from longer words would read all of it for them.
      */
     public static String against(String column, String pattern) {
-        return TRIGRAM.matcher(pattern).find() ? column : "(" + column + " || '')";
+        return isIndexed(pattern) ? column : "(" + column + " || '')";
+    }
+
+    /** Whether an index of trigrams knows anything of that one of {@link #patterns}. */
+    public static boolean isIndexed(String pattern) {
+        return TRIGRAM.matcher(pattern).find();
     }
 
     /** In lower case, without accents. */

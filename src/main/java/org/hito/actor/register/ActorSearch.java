@@ -3,6 +3,7 @@ package org.hito.actor.register;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.PlainName;
 import org.hito.platform.SearchWords;
@@ -45,11 +46,11 @@ public class ActorSearch {
     }
 
     /**
-     * Actors of initiatives that the acting person sees, by name, those first that begin with the text. Where many have the word, those are
+     * Actors of initiatives that the acting person sees, by name, those first that begin with the text. Where many have the words, those are
      * looked at first, and the others only for what room is left.
      */
     public List<Found> find(String text, int limit) {
-        UUID[] few = few(SearchWords.longest(text));
+        UUID[] few = few(SearchWords.telling(text));
         if (few.length <= FEW) {
             return read(text, "id = ANY (:few)", "NOT starts_with(name_key, :begin), " + BY_NAME, GATHERED, few, limit);
         }
@@ -72,12 +73,12 @@ public class ActorSearch {
                 .list();
     }
 
-    /** Those with that word, and one more than a few where there are more. */
-    private UUID[] few(String word) {
-        return jdbc.sql("SELECT id FROM actor WHERE " + SearchWords.against("name_key", word)
-                        + " LIKE :word LIMIT :most")
-                .param("word", word)
-                .param("most", FEW + 1)
+    /** Those with all of these words, and one more than a few where there are more. */
+    private UUID[] few(List<String> words) {
+        return jdbc.sql(words.stream()
+                        .map(it -> " AND " + SearchWords.against("name_key", it) + " LIKE ?")
+                        .collect(Collectors.joining("", "SELECT id FROM actor WHERE true", " LIMIT " + (FEW + 1))))
+                .params(words)
                 .query(UUID.class)
                 .list()
                 .toArray(UUID[]::new);

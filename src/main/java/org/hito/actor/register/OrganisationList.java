@@ -19,7 +19,11 @@ class OrganisationList {
 
     List<Organisation> page(RegisterFilter filter, @Nullable Cursor after, int rows) {
         String digits = filter.text().replaceAll("[.\\s-]", "");
-        var query = jdbc.sql("SELECT * FROM organisation o WHERE merged_into IS NULL AND (name_key LIKE ALL (:words)"
+        String name = ClusterActor.normalised(filter.text());
+        String longest = SearchWords.longest(name);
+        var query = jdbc.sql("SELECT * FROM organisation o WHERE merged_into IS NULL AND ("
+                        + (SearchWords.isIndexed(longest) ? "name_key LIKE :longest AND " : "")
+                        + "name_key LIKE ALL (:words)"
                         + (digits.matches("[0-9]{3,11}")
                                 ? " OR tax_id LIKE :digits || '%' OR :digits LIKE tax_id || '_'"
                                 : "")
@@ -32,7 +36,8 @@ class OrganisationList {
                                 : " AND EXISTS (SELECT 1 FROM actor a WHERE a.organisation = o.id AND a.initiative = :initiative)")
                         + (after == null ? "" : " AND (name_key, id) > (:key, :id)")
                         + " ORDER BY name_key, id LIMIT :rows")
-                .param("words", SearchWords.all(ClusterActor.normalised(filter.text())))
+                .param("words", SearchWords.all(name))
+                .param("longest", longest)
                 .param("digits", digits)
                 .param("kind", name(filter.kind()))
                 .param("size", name(filter.size()))

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.council.item.ItemsByWords;
+import org.hito.council.item.ItemsByWords.Candidates;
 import org.hito.council.item.ReaderScope;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Cursor;
@@ -34,7 +35,7 @@ public class DecisionRegister {
      */
     private static final String WORDS =
             """
-             AND (SELECT concat_ws(' ', known.text, i.search_text) LIKE ALL (:words) AND (known.text LIKE ALL (:words)
+            (SELECT concat_ws(' ', known.text, i.search_text) LIKE ALL (:words) AND (known.text LIKE ALL (:words)
                  OR (SELECT bool_or(%2$s) FROM council_round_seat s WHERE s.round = r.id) IS NOT TRUE)
                FROM (SELECT concat_ws(' ', i.search_title, (SELECT its.search_text FROM initiative its WHERE its.id = i.initiative),
                  (SELECT string_agg(%1$s, ' ') FROM council_condition c WHERE c.round = r.id)) AS text OFFSET 0) known)
@@ -72,14 +73,12 @@ public class DecisionRegister {
     public PageOf<Decision> page(DecisionFilter filter, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
         boolean byRound = filter.review() == null;
-        UUID[] few =
-                filter.text() == null ? null : byWords.saying(filter.text()).orElse(null);
-        var query = scope.bind(jdbc.sql((byRound ? ROUNDS : DecisionRows.DECISIONS) + SEEN + where(filter)
-                        + (few == null ? "" : " AND r.item = ANY (:few)")
+        Candidates items = byWords.saying(filter.text() == null ? "" : filter.text());
+        var query = scope.bind(items.bind(jdbc.sql((byRound ? ROUNDS : DecisionRows.DECISIONS) + SEEN + where(filter)
+                        + (filter.text() == null ? "" : saying(items))
                         + (cursor == null ? "" : " AND (r.closed_at, r.id) < (:closedAt, :id)")
-                        + NEWEST_FIRST + " LIMIT :rows"))
+                        + NEWEST_FIRST + " LIMIT :rows")))
                 .param("rows", limit + 1)
-                .param("few", few)
                 .param("body", filter.body())
                 .param("initiative", filter.initiative())
                 .param(
@@ -136,13 +135,18 @@ public class DecisionRegister {
         return each;
     }
 
+    /** The item is looked up by itself: in the join PostgreSQL takes that condition to cost nothing, and asks it of all decisions. */
+    private static String saying(Candidates items) {
+        return " AND %s AND (SELECT %s FROM council_item i WHERE i.id = r.item) AND %s"
+                .formatted(items.among(), items.mayFit(), WORDS);
+    }
+
     private static String where(DecisionFilter filter) {
         return (filter.body() == null ? "" : " AND i.body = :body")
                 + (filter.initiative() == null ? "" : " AND i.initiative = :initiative")
                 + (filter.outcome() == null ? "" : " AND r.outcome = :outcome")
                 + (filter.from() == null ? "" : " AND r.closed_at >= :from")
                 + (filter.to() == null ? "" : " AND r.closed_at < :until")
-                + (filter.text() == null ? "" : WORDS)
                 + (filter.review() == DecisionFilter.Review.DUE ? REVIEW_DUE : "")
                 + (filter.review() == DecisionFilter.Review.PLANNED ? " AND w.due IS NOT NULL" : "");
     }

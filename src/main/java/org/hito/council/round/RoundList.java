@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemsByWords;
+import org.hito.council.item.ItemsByWords.Candidates;
 import org.hito.council.item.ReaderScope;
 import org.hito.initiative.Team;
 import org.hito.platform.Cursor;
@@ -28,11 +29,10 @@ public class RoundList {
     /** Asked of one round after the other. */
     private static final String FOUND =
             """
-            (SELECT concat_ws(' ', i.search_title, n.search_text) LIKE ALL (:words)
+            (SELECT %s AND concat_ws(' ', i.search_title, (SELECT its.search_text FROM initiative its WHERE its.id = i.initiative)) LIKE ALL (:words)
                 AND NOT EXISTS (SELECT 1 FROM council_round l WHERE l.item = r.item AND l.number > r.number) AND %s
-              FROM council_item i LEFT JOIN initiative n ON n.id = i.initiative WHERE i.id = r.item)
-            """
-                    .formatted(ReaderScope.over("r.id", ""));
+              FROM council_item i WHERE i.id = r.item)
+            """;
 
     private final JdbcClient jdbc;
     private final RoundTable rounds;
@@ -108,12 +108,12 @@ public class RoundList {
      * have the word, the newest rounds are gone through until enough are found, and looked at no further.
      */
     public List<Round> find(String text, int limit) {
-        Optional<UUID[]> few = byWords.called(text);
-        List<UUID> found = scope.bind(jdbc.sql("SELECT r.id FROM council_round r WHERE " + ReaderScope.ANY + " AND "
-                        + (few.isEmpty() ? "" : "r.item = ANY (:few) AND ") + FOUND
-                        + " ORDER BY r.opened_at DESC, r.id DESC LIMIT :limit"))
+        Candidates items = byWords.called(text);
+        List<UUID> found = scope.bind(items.bind(jdbc.sql("SELECT r.id FROM council_round r WHERE " + ReaderScope.ANY
+                        + " AND "
+                        + items.among() + " AND " + FOUND.formatted(items.mayFit(), ReaderScope.over("r.id", ""))
+                        + " ORDER BY r.opened_at DESC, r.id DESC LIMIT :limit")))
                 .param("words", SearchWords.all(text))
-                .param("few", few.orElse(null))
                 .param("limit", limit)
                 .query(UUID.class)
                 .list();

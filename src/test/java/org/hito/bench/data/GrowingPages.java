@@ -66,6 +66,9 @@ public final class GrowingPages {
                         "/minutes",
                         "/me",
                         "/search?q=conjunta",
+                        "/actors?kind=PUBLIC_LOCAL",
+                        "/actors?q=xylofon",
+                        "/decisions?q=xylofon",
                         COMMONEST,
                         "/lately",
                         "/conditions",
@@ -100,6 +103,7 @@ public final class GrowingPages {
                         "/audit/times",
                         // of a step that fills its list: all steps together read up to a list of each
                         "/audit/times/cases?model=initiative-lifecycle&element=CallActivity_Mobilisation",
+                        "/audit/search?kind=document",
                         "/audit/search?words=xylofon",
                         "/audit/search?words=0123456789abcdef",
                         // waits until all histories are looked through, which the next ones need

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Optional;
-import java.util.UUID;
+import java.util.Set;
+import org.hito.council.item.ItemsByWords.Candidates;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,12 +21,13 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 class ItemsByWordsTest {
 
     private static Connection database;
+    private static JdbcClient jdbc;
     private static ItemsByWords items;
 
     @BeforeAll
     static void fill() throws SQLException {
         database = TestPostgres.asSuperuser("/postgres");
-        JdbcClient jdbc = JdbcClient.create(new SingleConnectionDataSource(database, true));
+        jdbc = JdbcClient.create(new SingleConnectionDataSource(database, true));
         jdbc.sql(
                         """
                         CREATE TEMPORARY TABLE initiative AS SELECT * FROM (VALUES (0, 'energia'), (1, 'turismo')) it (id, search_text);
@@ -52,6 +53,8 @@ class ItemsByWordsTest {
         "xilófono, 0, 0",
         "FERIA, 10, 10",
         "de, 10, 10",
+        "agua, 0, 3",
+        "medir, 0, 1",
         "feria turismo, 5, 5",
         "energia turismo, 0, 1",
         "agua turismo, 0, 2",
@@ -62,7 +65,21 @@ class ItemsByWordsTest {
         assertThat(counted(items.saying(typed))).isEqualTo(saying);
     }
 
-    private static Integer counted(Optional<UUID[]> few) {
-        return few.map(it -> it.length).orElse(null);
+    /** The first plan is of tourism, and has energy in its condition alone. */
+    @ParameterizedTest
+    @CsvSource({"plan, 2000, 2000", "energía plan, 1000, 1001", "an, 2000, 2000", "'', 2000, 2000"})
+    void of_many_those_are_left_that_have_the_longest_word(String typed, int called, int saying) {
+        assertThat(fitting(items.called(typed))).isEqualTo(called);
+        assertThat(fitting(items.saying(typed))).isEqualTo(saying);
+    }
+
+    private static Integer counted(Candidates found) {
+        return found.few().map(it -> Set.copyOf(it).size()).orElse(null);
+    }
+
+    private static int fitting(Candidates found) {
+        return found.bind(jdbc.sql("SELECT count(*) FROM council_item i WHERE " + found.mayFit()))
+                .query(Integer.class)
+                .single();
     }
 }
