@@ -18,6 +18,11 @@ interface InitiativeRepository extends ListCrudRepository<Initiative, UUID> {
     @Query("SELECT id, name FROM initiative WHERE id IN (:ids)")
     List<Named> named(Collection<UUID> ids);
 
+    record Before(UUID id, UUID body) {}
+
+    @Query("SELECT id, body FROM initiative WHERE id IN (:ids) AND body IS NOT NULL")
+    List<Before> bodies(Collection<UUID> ids);
+
     @Query("SELECT planned FROM initiative_milestone WHERE initiative = :id AND phase = :phase")
     Optional<LocalDate> planned(UUID id, Phase phase);
 

@@ -63,6 +63,14 @@ public class Initiatives {
                         .collect(Collectors.toMap(InitiativeRepository.Named::id, InitiativeRepository.Named::name));
     }
 
+    /** The council that decides on each, by id; those that have none are left out. */
+    public Map<UUID, UUID> bodies(Collection<UUID> ids) {
+        return ids.isEmpty()
+                ? Map.of()
+                : repository.bodies(ids).stream()
+                        .collect(Collectors.toMap(InitiativeRepository.Before::id, InitiativeRepository.Before::body));
+    }
+
     /** The day for which the milestone of a phase is planned. */
     public LocalDate planned(UUID id, Phase phase) {
         return repository.planned(id, phase).orElseThrow(() -> new NotFound("problem.initiative-not-found"));

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
@@ -22,6 +23,7 @@ import org.hito.testing.PdfUa;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.web.util.HtmlUtils;
 import tools.jackson.databind.JsonNode;
 
 /** The initiatives of the demonstration side by side: what is late, what is expected when, and what waits for whom. */
@@ -79,6 +81,27 @@ class CockpitTest extends ProjectJourney {
         assertThat(waiting(members)).isNotEmpty().isSubsetOf(waiting(directors));
         assertThat(waiting(members)).allMatch(it -> it.startsWith("Votar"));
         assertThat(portfolio("admin")).isEmpty();
+    }
+
+    @Test
+    void aLineTellsTheThreeThatWaitLongestAndCountsTheOthers() {
+        JsonNode line = portfolio("director").stream()
+                .filter(it -> it.at("/initiative/id").asString().equals(energy()))
+                .findFirst()
+                .orElseThrow();
+        List<String> all = waiting(List.of(line));
+
+        String page = page("director", "/cockpit?q=energia");
+        List<String> told = Pattern.compile(
+                        "class=\"row-part\"><span>([^<]*)</span><span class=\"row-note\">[^<]*desde")
+                .matcher(page)
+                .results()
+                .map(it -> HtmlUtils.htmlUnescape(it.group(1)))
+                .toList();
+
+        assertThat(all).hasSizeGreaterThan(3);
+        assertThat(told).containsSequence(all.subList(0, 3));
+        assertThat(page).contains(">y " + (all.size() - 3) + " más<");
     }
 
     @Test

@@ -10,10 +10,12 @@ import org.hito.council.item.Item;
 import org.hito.council.item.ItemsByWords;
 import org.hito.council.item.ItemsByWords.Candidates;
 import org.hito.council.item.ReaderScope;
+import org.hito.initiative.Phase;
 import org.hito.initiative.Team;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
+import org.hito.platform.Rows;
 import org.hito.platform.SearchWords;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -23,8 +25,10 @@ import org.springframework.stereotype.Component;
 @Component
 public class RoundList {
 
-    private static final String VISIBLE = "SELECT r.id FROM council_round r JOIN council_item i ON i.id = r.item WHERE "
-            + ReaderScope.over("r.id", "");
+    private static final String SEEN =
+            " FROM council_round r JOIN council_item i ON i.id = r.item WHERE " + ReaderScope.over("r.id", "");
+
+    private static final String VISIBLE = "SELECT r.id" + SEEN;
 
     /** Asked of one round after the other. */
     private static final String FOUND =
@@ -70,12 +74,16 @@ public class RoundList {
         return PageOf.cut(rounds.all(ids), limit, round -> Cursor.of(round.openedAt(), round.id()));
     }
 
-    /** Open ones of these initiatives. */
-    public List<Round> openIn(Collection<UUID> initiatives) {
-        return rounds.all(scope.bind(jdbc.sql(VISIBLE + " AND r.status = 'OPEN' AND i.initiative = ANY (:initiatives)"))
+    /** An open round without its roll. */
+    public record Open(UUID id, UUID item, UUID initiative, @Nullable Phase phase, Instant deadline) {}
+
+    /** Those of these initiatives. */
+    public List<Open> openIn(Collection<UUID> initiatives) {
+        return scope.bind(jdbc.sql("SELECT r.id, r.item, i.initiative, i.phase, r.deadline" + SEEN
+                        + " AND r.status = 'OPEN' AND i.initiative = ANY (:initiatives)"))
                 .param("initiatives", initiatives.toArray(UUID[]::new))
-                .query(UUID.class)
-                .list());
+                .query(Rows.of(Open.class))
+                .list();
     }
 
     /** The last ones that were closed since, in initiatives to whose teams the acting person belongs. */

@@ -13,8 +13,8 @@ import org.hito.council.ahead.NextSessions;
 import org.hito.council.ahead.NextSessions.Next;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
-import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
+import org.hito.council.round.RoundList.Open;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
@@ -29,6 +29,7 @@ import org.hito.platform.PageOf;
 import org.hito.portfolio.Delay;
 import org.hito.portfolio.cockpit.MoneySums.Money;
 import org.hito.portfolio.cockpit.Stations.Station;
+import org.hito.portfolio.cockpit.WhatWaits.Waits;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -42,6 +43,7 @@ public class Cockpit {
      *
      * @param lateBy working days since the planned day of the running phase; 0 where it is not late, and while it rests
      * @param waiting the longest waiting first
+     * @param waits how many things wait, told or not
      * @param money by currency
      * @param council that decides, or null: it is closed, or no body has it before it
      */
@@ -50,6 +52,7 @@ public class Cockpit {
             int lateBy,
             List<Station> stations,
             List<Waiting> waiting,
+            int waits,
             List<Money> money,
             @Nullable Council council) {}
 
@@ -99,25 +102,32 @@ public class Cockpit {
     /** By name; initiatives of which the reader may know the name only are left out. */
     @Transactional(readOnly = true)
     public PageOf<Line> page(InitiativeList.Filter filter, @Nullable String after, int limit) {
-        return initiatives
-                .page(filter, after, limit)
-                .with(found -> lines(found.stream().filter(Row::whole).toList()));
+        return page(filter, after, limit, Integer.MAX_VALUE);
     }
 
-    private List<Line> lines(List<Row> rows) {
+    /** @param told so many of the things that wait in each */
+    @Transactional(readOnly = true)
+    public PageOf<Line> page(InitiativeList.Filter filter, @Nullable String after, int limit, int told) {
+        return initiatives
+                .page(filter, after, limit)
+                .with(found -> lines(found.stream().filter(Row::whole).toList(), told));
+    }
+
+    private List<Line> lines(List<Row> rows, int told) {
         Set<UUID> ids = rows.stream().map(Row::id).collect(toSet());
         if (ids.isEmpty()) {
             return List.of();
         }
         Set<UUID> atWork = atWork(ids);
-        List<Round> votes = rounds.openIn(ids);
-        Set<String> asked = votes.stream().map(it -> it.item().id().toString()).collect(toSet());
+        List<Open> votes = rounds.openIn(ids);
+        Set<String> asked = votes.stream().map(it -> it.item().toString()).collect(toSet());
         List<TaskRow> open = tasks.openIn(ids);
-        Map<UUID, List<Waiting>> waiting = whatWaits.of(
+        Map<UUID, Waits> waiting = whatWaits.of(
                 open.stream()
                         .filter(it -> atWork.contains(it.initiative()) || asked.contains(it.businessKey()))
                         .toList(),
-                atWork);
+                atWork,
+                told);
         Map<UUID, List<Money>> money = moneySums.of(ids);
         Map<UUID, Council> councils = councils(rows);
         Map<UUID, Next> next = new HashMap<>();
@@ -132,7 +142,8 @@ public class Cockpit {
                         it,
                         delay.of(it),
                         stations.getOrDefault(it.id(), List.of()),
-                        waiting.getOrDefault(it.id(), List.of()),
+                        waiting.getOrDefault(it.id(), Waits.NONE).longest(),
+                        waiting.getOrDefault(it.id(), Waits.NONE).count(),
                         money.getOrDefault(it.id(), List.of()),
                         councils.get(it.id())))
                 .toList();
@@ -150,16 +161,10 @@ public class Cockpit {
 
     /** By initiative. */
     private Map<UUID, Council> councils(List<Row> rows) {
-        Map<UUID, UUID> deciding = new HashMap<>();
-        register.all(rows.stream()
-                        .filter(it -> it.status() != InitiativeStatus.CLOSED)
-                        .map(Row::id)
-                        .toList())
-                .forEach(it -> {
-                    if (it.body() != null) {
-                        deciding.put(it.id(), it.body());
-                    }
-                });
+        Map<UUID, UUID> deciding = register.bodies(rows.stream()
+                .filter(it -> it.status() != InitiativeStatus.CLOSED)
+                .map(Row::id)
+                .toList());
         Map<UUID, Next> next = sessions.of(Set.copyOf(deciding.values()));
         Map<UUID, Council> councils = bodies.all().stream()
                 .collect(toMap(Body::id, it -> new Council(it.id(), it.name(), next.get(it.id()))));

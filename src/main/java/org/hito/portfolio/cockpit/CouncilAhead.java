@@ -20,8 +20,8 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.item.Item;
 import org.hito.council.round.AgendaItems;
-import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
+import org.hito.council.round.RoundList.Open;
 import org.hito.council.session.SessionAccess;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeList;
@@ -171,8 +171,7 @@ public class CouncilAhead {
 
     private Council council(Body body, @Nullable Next next, Map<UUID, String> names, List<Coming> coming) {
         Standing standing = propose.standing(body.id(), names.keySet());
-        Map<UUID, UUID> open = rounds.openIn(names.keySet()).stream()
-                .collect(toMap(it -> it.item().id(), Round::id));
+        Map<UUID, UUID> open = rounds.openIn(names.keySet()).stream().collect(toMap(Open::item, Open::id));
         return new Council(
                 body.id(),
                 body.name(),

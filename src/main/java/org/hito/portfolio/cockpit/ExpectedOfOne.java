@@ -10,9 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.council.ahead.NextSessions;
 import org.hito.council.ahead.NextSessions.Next;
-import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
-import org.hito.council.round.RoundStatus;
 import org.hito.inbox.InboxTasks;
 import org.hito.initiative.ExpectedDay;
 import org.hito.initiative.Initiative;
@@ -52,12 +50,10 @@ class ExpectedOfOne implements ExpectedDay {
                 .stream()
                 .filter(it -> it.id().equals(id) && it.whole())
                 .toList();
-        List<Round> votes = rounds.page(new RoundList.Filter(id, null, RoundStatus.OPEN), null, PageLimit.MAX)
-                .items();
         Map<UUID, Next> next = initiative.body() == null
                 ? Map.of()
                 : sessions.of(Set.of(initiative.body())).values().stream().collect(toMap(it -> id, it -> it));
-        return reckon.of(row, tasks.openIn(Set.of(id)), votes, next).values().stream()
+        return reckon.of(row, tasks.openIn(Set.of(id)), rounds.openIn(Set.of(id)), next).values().stream()
                 .flatMap(List::stream)
                 .filter(it -> it.milestone().phase() == initiative.phase())
                 .flatMap(it -> Optional.ofNullable(it.expected()).stream())

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import org.hito.council.ahead.NextSessions.Next;
-import org.hito.council.round.Round;
+import org.hito.council.round.RoundList.Open;
 import org.hito.engine.Models;
 import org.hito.inbox.TaskRow;
 import org.hito.initiative.InitiativeList.Row;
@@ -47,7 +47,7 @@ class ReckonStations {
      * @param votes open rounds
      * @param sessions the next one of the council of each, where it is called to one
      */
-    Map<UUID, List<Station>> of(List<Row> rows, List<TaskRow> open, List<Round> votes, Map<UUID, Next> sessions) {
+    Map<UUID, List<Station>> of(List<Row> rows, List<TaskRow> open, List<Open> votes, Map<UUID, Next> sessions) {
         Map<UUID, List<TaskRow>> openBy =
                 open.stream().collect(groupingBy(it -> Objects.requireNonNull(it.initiative())));
         StepsAhead steps = new StepsAhead();
@@ -58,12 +58,11 @@ class ReckonStations {
     }
 
     private Progress progress(
-            Row initiative, List<TaskRow> open, List<Round> votes, @Nullable Next session, StepsAhead steps) {
+            Row initiative, List<TaskRow> open, List<Open> votes, @Nullable Next session, StepsAhead steps) {
         Map<Phase, LocalDate> last = votes.stream()
-                .filter(it -> initiative.id().equals(it.item().initiative())
-                        && it.item().phase() != null)
+                .filter(it -> initiative.id().equals(it.initiative()) && it.phase() != null)
                 .collect(toMap(
-                        it -> Objects.requireNonNull(it.item().phase()),
+                        it -> Objects.requireNonNull(it.phase()),
                         it -> calendar.dayOf(it.deadline()),
                         (one, other) -> one.isAfter(other) ? one : other));
         LocalDate meets = session == null ? null : calendar.dayOf(session.planned());

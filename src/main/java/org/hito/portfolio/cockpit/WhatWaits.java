@@ -1,13 +1,12 @@
 package org.hito.portfolio.cockpit;
 
 import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.mapping;
-import static java.util.stream.Collectors.toList;
 import static java.util.stream.Collectors.toSet;
 
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,33 +66,62 @@ class WhatWaits {
     }
 
     /**
-     * The longest waiting first, by initiative.
+     * @param longest the longest waiting first
+     * @param count of all, those that are not told too
+     */
+    record Waits(List<Waiting> longest, int count) {
+
+        static final Waits NONE = new Waits(List.of(), 0);
+    }
+
+    /**
+     * By initiative.
      *
      * @param open tasks that the reader may know of
      * @param initiatives whose running work the reader sees
+     * @param most that are told of each; of the others nothing is looked up
      */
-    Map<UUID, List<Waiting>> of(List<TaskRow> open, Collection<UUID> initiatives) {
-        List<Found> found =
-                Stream.concat(ofTasks(open).stream(), withoutTask(initiatives)).toList();
+    Map<UUID, Waits> of(List<TaskRow> open, Collection<UUID> initiatives, int most) {
+        Map<UUID, List<List<TaskRow>>> tasks = together(open).stream()
+                .sorted(Comparator.comparing(rows -> rows.get(0).created()))
+                .collect(groupingBy(rows -> Objects.requireNonNull(rows.get(0).initiative())));
+        List<List<TaskRow>> oldest =
+                tasks.values().stream().flatMap(it -> it.stream().limit(most)).toList();
+        List<Found> found = Stream.concat(ofTasks(oldest).stream(), withoutTask(initiatives))
+                .toList();
         Map<UUID, PersonView> known =
                 people.all(found.stream().flatMap(it -> it.people().stream()).collect(toSet()));
-        return found.stream()
+        Map<UUID, Waits> waits = new HashMap<>();
+        found.stream()
                 .sorted(Comparator.comparing(it -> it.waiting().since()))
-                .collect(groupingBy(
-                        it -> Objects.requireNonNull(it.initiative()),
-                        mapping(it -> it.waiting().forThem(called(it.people(), known)), toList())));
+                .collect(groupingBy(it -> Objects.requireNonNull(it.initiative())))
+                .forEach((initiative, its) -> {
+                    int notLookedUp = Math.max(
+                            0, tasks.getOrDefault(initiative, List.of()).size() - most);
+                    List<Waiting> longest = its.stream()
+                            .limit(most)
+                            .map(it -> it.waiting().forThem(called(it.people(), known)))
+                            .toList();
+                    waits.put(initiative, new Waits(longest, its.size() + notLookedUp));
+                });
+        return waits;
     }
 
     /** Ballots of one round are one thing that waits for several. */
-    private List<Found> ofTasks(List<TaskRow> open) {
+    private static Collection<List<TaskRow>> together(List<TaskRow> open) {
         Map<String, List<TaskRow>> together = new LinkedHashMap<>();
         open.forEach(
                 it -> together.computeIfAbsent(it.seat() == null ? it.id() : it.businessKey(), key -> new ArrayList<>())
                         .add(it));
+        return together.values();
+    }
+
+    private List<Found> ofTasks(List<List<TaskRow>> together) {
         Map<String, Thing> about =
-                things.of(together.values().stream().map(rows -> rows.get(0)).toList());
-        Map<String, Set<UUID>> who = whoCan.of(open);
-        return together.values().stream()
+                things.of(together.stream().map(rows -> rows.get(0)).toList());
+        Map<String, Set<UUID>> who =
+                whoCan.of(together.stream().flatMap(List::stream).toList());
+        return together.stream()
                 .map(rows -> new Found(
                         rows.get(0).initiative(),
                         rows.stream()

@@ -24,6 +24,9 @@ class CockpitPage {
     /** Lines of the table that are not folded. */
     private static final int OPEN = 12;
 
+    /** Things that wait which a line tells; it counts the others. */
+    private static final int WAITING = 3;
+
     private static final Comparator<Line> LATEST_FIRST = Comparator.comparingInt(Line::lateBy)
             .reversed()
             .thenComparing(it -> it.initiative().name());
@@ -46,7 +49,7 @@ class CockpitPage {
             @RequestParam(required = false) @Nullable String after,
             Model model) {
         Filter filter = new Filter(status, phase, q, late, mine);
-        PageOf<Line> page = cockpit.page(filter, after, PageLimit.DEFAULT);
+        PageOf<Line> page = cockpit.page(filter, after, PageLimit.DEFAULT, WAITING);
         List<Line> lines = page.items().stream().sorted(LATEST_FIRST).toList();
         TimeAxis axis = new TimeAxis(Way.days(lines, calendar), calendar.today());
         model.addAttribute("filter", filter);

@@ -14,15 +14,15 @@ import org.hito.portfolio.cockpit.Stations.Station;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of an initiative as it is drawn.
+ * The way of an initiative as it is drawn. It is public, as templates compile only what they ask of public types.
  *
  * @param line what is drawn
  * @param legs its phases
  * @param operating from the launch to today, or null where it does not operate
  */
-record Way(Line line, List<Leg> legs, @Nullable Stretch operating) {
+public record Way(Line line, List<Leg> legs, @Nullable Stretch operating) {
 
-    record Stretch(String from, String width) {}
+    public record Stretch(String from, String width) {}
 
     /**
      * A phase from its beginning to its milestone, places in per cent of the width.
@@ -31,7 +31,21 @@ record Way(Line line, List<Leg> legs, @Nullable Stretch operating) {
      * @param planned place of the planned day, while the milestone is ahead
      * @param look {@code done}, {@code now} or {@code next}
      */
-    record Leg(Phase phase, String from, String width, @Nullable String end, @Nullable String planned, String look) {}
+    public record Leg(
+            Phase phase, String from, String width, @Nullable String end, @Nullable String planned, String look) {}
+
+    /** Places of the milestones that are still planned. */
+    public List<String> planned() {
+        return legs.stream().map(Leg::planned).filter(Objects::nonNull).toList();
+    }
+
+    /** That of the running phase, or null where none runs. */
+    public @Nullable Station ahead() {
+        return line.stations().stream()
+                .filter(it -> it.milestone().phase() == line.initiative().phase())
+                .findFirst()
+                .orElse(null);
+    }
 
     /** All days that the picture has to hold. */
     static Collection<LocalDate> days(List<Line> lines, CommunityCalendar calendar) {
