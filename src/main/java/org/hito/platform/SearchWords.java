@@ -57,7 +57,7 @@ public final class SearchWords {
         return text.replace("\\", "\\\\").replace("%", "\\%").replace("_", "\\_");
     }
 
-    /** The one of {@link #patterns} that fits the fewest texts, as far as its length tells: an index takes a single one. */
+    /** The one of {@link #patterns} that fits the fewest texts, as far as its length tells: no index takes {@code LIKE ALL}. */
     public static String longest(String typed) {
         return telling(typed).stream().findFirst().orElse("%");
     }

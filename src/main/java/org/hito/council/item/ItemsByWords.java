@@ -22,7 +22,7 @@ public class ItemsByWords {
     /**
      * Where a word may stand. Both take its number, and the texts of initiatives and of conditions as they are held against it.
      *
-     * @param gathered query for the items that have it; each part has an index, which takes a single word
+     * @param gathered query for the items that have it; each part has an index
      * @param having the same as a condition over {@code council_item i}
      */
     private record Places(String gathered, String having) {}
