@@ -114,7 +114,8 @@ public class ItemsByWords {
         return Optional.of(named(jdbc.sql(query + " LIMIT " + (FEW + 1)), words)
                         .query(UUID.class)
                         .list())
-                .filter(it -> it.size() <= FEW);
+                .filter(it -> it.size() <= FEW)
+                .map(it -> it.stream().distinct().toList());
     }
 
     private static StatementSpec named(StatementSpec statement, List<String> words) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Set;
+import java.util.List;
 import org.hito.council.item.ItemsByWords.Candidates;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.AfterAll;
@@ -74,7 +74,7 @@ class ItemsByWordsTest {
     }
 
     private static Integer counted(Candidates found) {
-        return found.few().map(it -> Set.copyOf(it).size()).orElse(null);
+        return found.few().map(List::size).orElse(null);
     }
 
     private static int fitting(Candidates found) {
