@@ -71,7 +71,7 @@ class RoomRulesTest {
 
         assertThat(sources())
                 .extracting(it -> room(SOURCES.relativize(it.getParent())))
-                .allSatisfy(room -> {
+                .isNotEmpty().allSatisfy(room -> {
                     String[] names = room.split("\\.");
                     assertThat(map)
                             .as(room)

@@ -101,7 +101,7 @@ class AppendedByOwnerTest {
         trail.checkpoint();
         assertThat(trail.verdicts()).filteredOn(Verdict::whole).hasSize(1);
         trail.putBack(stream, before);
-        assertThat(trail.verdicts()).allMatch(Verdict::whole);
+        assertThat(trail.verdicts()).isNotEmpty().allMatch(Verdict::whole);
         trail.record(stream, "three");
         trail.append(stream, "forged");
         trail.checkpoint();
@@ -227,7 +227,7 @@ class AppendedByOwnerTest {
     }
 
     private void quiet() {
-        assertThat(trail.verdicts()).allMatch(Verdict::whole);
+        assertThat(trail.verdicts()).isNotEmpty().allMatch(Verdict::whole);
         trail.checkpoint();
         assertThat(trail.alarms()).isEmpty();
     }

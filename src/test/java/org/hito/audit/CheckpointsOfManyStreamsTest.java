@@ -104,7 +104,7 @@ class CheckpointsOfManyStreamsTest extends CheckpointsTest {
         later(3);
         named(3, Flaw.CHECKPOINT_DIFFERS);
         trail.putBack(stream, before);
-        assertThat(trail.verdicts()).allMatch(Verdict::whole);
+        assertThat(trail.verdicts()).isNotEmpty().allMatch(Verdict::whole);
         later(3);
         trail.rewrite(stream, 0, "uno", "dos", "tres");
         trail.start();

@@ -177,7 +177,7 @@ class CheckpointsTest {
         assertThat(broken()).containsExactly(stream.name());
         named(2, Flaw.DATA_CHANGED);
         change(was);
-        assertThat(trail.verdicts()).allMatch(Verdict::whole);
+        assertThat(trail.verdicts()).isNotEmpty().allMatch(Verdict::whole);
         trail.start();
         assertThat(trail.verdicts()).flatMap(Verdict::mended).singleElement().satisfies(it -> {
             assertThat(it.seq()).isEqualTo(2);
@@ -310,7 +310,7 @@ class CheckpointsTest {
 
     void quiet() {
         assertThat(trail.alarms()).isEmpty();
-        assertThat(trail.verdicts()).allMatch(Verdict::whole);
+        assertThat(trail.verdicts()).isNotEmpty().allMatch(Verdict::whole);
     }
 
     void named(long seq, Flaw flaw) {

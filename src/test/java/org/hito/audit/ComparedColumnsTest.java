@@ -155,11 +155,11 @@ class ComparedColumnsTest {
         assertThat(columns).hasSizeGreaterThan(400);
         assertThat(columns)
                 .as("columns that are neither compared nor left out")
-                .allMatch(it -> compared.contains(it) || left.contains(it) || left.contains(whole(it)));
+                .isNotEmpty().allMatch(it -> compared.contains(it) || left.contains(it) || left.contains(whole(it)));
         assertThat(left).as("columns that are compared by now").doesNotContainAnyElementsOf(compared);
         Set<String> there = Stream.concat(columns.stream(), columns.stream().map(ComparedColumnsTest::whole))
                 .collect(Collectors.toSet());
-        assertThat(left).as("columns that are gone").allMatch(there::contains);
+        assertThat(left).as("columns that are gone").isNotEmpty().allMatch(there::contains);
     }
 
     private static void add(Set<String> known, String table, List<String> columns) {

@@ -110,7 +110,7 @@ class EraseValuesTest {
 
     private void quiet() {
         assertThat(trail.alarms()).isEmpty();
-        assertThat(trail.verdicts()).allMatch(Verdict::whole);
+        assertThat(trail.verdicts()).isNotEmpty().allMatch(Verdict::whole);
     }
 
     private void named(Problem... problems) {

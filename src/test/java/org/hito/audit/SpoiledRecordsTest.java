@@ -286,7 +286,7 @@ class SpoiledRecordsTest {
                             TreeMap::new));
         });
         assertThat(told.values()).containsExactlyInAnyOrder(true, true, true, false);
-        assertThat(told.keySet()).as("as it stands again").allSatisfy(page -> assertThat(summaries.on(page))
+        assertThat(told.keySet()).as("as it stands again").isNotEmpty().allSatisfy(page -> assertThat(summaries.on(page))
                 .isEmpty());
     }
 

@@ -144,9 +144,9 @@ class ThousandChangesTest {
         signed.make();
         undone((transaction, owner) -> {
             Look look = new Look(transaction, owner, folder);
-            assertThat(look.verify()).allMatch(Verdict::whole);
+            assertThat(look.verify()).isNotEmpty().allMatch(Verdict::whole);
             look.tenCheckpoints();
-            assertThat(look.verify()).allMatch(Verdict::whole);
+            assertThat(look.verify()).isNotEmpty().allMatch(Verdict::whole);
             assertThat(look.checkpoints.alarms()).isEmpty();
             assertThat(records.differences(it -> true)).isEmpty();
         });

@@ -43,7 +43,7 @@ class EngineDoorsTest {
                         .map(ScriptEngineFactory::getLanguageName)
                         .toList();
         assertThat(languages)
-                .allMatch(language ->
+                .isNotEmpty().allMatch(language ->
                         language.toLowerCase(java.util.Locale.ROOT).contains("feel") || language.equals("JSP 2.1 EL"));
     }
 

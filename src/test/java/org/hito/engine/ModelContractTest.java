@@ -1,5 +1,6 @@
 package org.hito.engine;
 
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hito.engine.ModelFile.camunda;
 import static org.hito.engine.ModelFile.in;
@@ -114,45 +115,47 @@ class ModelContractTest {
     @MethodSource("processes")
     void usesElementsThatRunNoCodeButDelegates(ModelFile model) {
         assertThat(model.content().filter(element -> element != model.root()))
-                .allSatisfy(element -> assertThat(element.getLocalName())
+                .isNotEmpty().allSatisfy(element -> assertThat(element.getLocalName())
                         .as(model.where(element))
                         .matches(name -> ID_TYPES.containsKey(name) || OTHER_ELEMENTS.contains(name)));
-        assertThat(model.elements("*")).allSatisfy(element -> assertThat(camundaAttributes(element))
+        assertThat(model.elements("*")).isNotEmpty().allSatisfy(element -> assertThat(camundaAttributes(element))
                 .as(model.where(element))
                 .isSubsetOf(CAMUNDA_ATTRIBUTES));
-        assertThat(model.elements("extensionElements"))
+    }
+
+    @Test
+    void extendsElementsWithVariableMappingsOnly() {
+        assertThat(inAllProcesses("extensionElements"))
                 .flatExtracting(element -> in(element, "*"))
                 .extracting(Element::getLocalName)
-                .allMatch(name -> name.equals("in") || name.equals("out"));
+                .isNotEmpty().allMatch(name -> name.equals("in") || name.equals("out"));
     }
 
     @ParameterizedTest
     @MethodSource("processes")
     void givesEveryElementAnIdOfItsTypeAndALabel(ModelFile model) {
-        assertThat(model.nodes()).allSatisfy(node -> {
+        assertThat(model.nodes()).isNotEmpty().allSatisfy(node -> {
             assertThat(node.getAttribute("id")).matches(ID_TYPES.get(node.getLocalName()) + "_[A-Z][A-Za-z0-9]+");
             assertThat(node.getAttribute("name")).as(model.where(node)).isNotBlank();
         });
         assertThat(model.flows())
                 .extracting(flow -> flow.getAttribute("id"))
-                .allMatch(id -> id.matches("Flow_[A-Z][A-Za-z0-9]+_[A-Z][A-Za-z0-9]+"))
+                .isNotEmpty().allMatch(id -> id.matches("Flow_[A-Z][A-Za-z0-9]+_[A-Z][A-Za-z0-9]+"))
                 .doesNotHaveDuplicates();
     }
 
-    @ParameterizedTest
-    @MethodSource("processes")
-    void callsTheDelegateThatIsNamedAfterTheTask(ModelFile model) {
-        assertThat(model.elements("serviceTask")).allSatisfy(task -> {
+    @Test
+    void callsTheDelegateThatIsNamedAfterTheTask() {
+        assertThat(inAllProcesses("serviceTask")).isNotEmpty().allSatisfy(task -> {
             String name = task.getAttribute("id").substring("ServiceTask_".length());
             assertThat(camunda(task, "delegateExpression"))
                     .isEqualTo("${" + Character.toLowerCase(name.charAt(0)) + name.substring(1) + "Delegate}");
         });
     }
 
-    @ParameterizedTest
-    @MethodSource("processes")
-    void tellsWhoDoesAUserTaskWithWhichFormAndWhatFor(ModelFile model) {
-        assertThat(model.elements("userTask")).allSatisfy(task -> {
+    @Test
+    void tellsWhoDoesAUserTaskWithWhichFormAndWhatFor() {
+        assertThat(inAllProcesses("userTask")).isNotEmpty().allSatisfy(task -> {
             String id = task.getAttribute("id");
             String form = REWORK_STEP.equals(id) ? "${stepForm}" : kebab(id.substring("UserTask_".length()));
             assertThat(camunda(task, "formRef")).as(id).isEqualTo(form);
@@ -163,9 +166,9 @@ class ModelContractTest {
     }
 
     @ParameterizedTest
-    @MethodSource("processes")
+    @MethodSource("processesWithGateways")
     void asksAtEveryGatewayAndHasADefaultAnswer(ModelFile model) {
-        assertThat(model.elements("exclusiveGateway")).allSatisfy(gateway -> {
+        assertThat(model.elements("exclusiveGateway")).isNotEmpty().allSatisfy(gateway -> {
             String id = gateway.getAttribute("id");
             List<Element> answers = leaving(model, id);
             assertThat(gateway.getAttribute("name")).as(id).matches("¿.*\\?");
@@ -188,7 +191,7 @@ class ModelContractTest {
     void leavesNoNodeWithoutWayInOrOut(ModelFile model) {
         assertThat(model.nodes())
                 .filteredOn(node -> !node.getLocalName().equals("subProcess"))
-                .allSatisfy(node -> {
+                .isNotEmpty().allSatisfy(node -> {
                     String type = node.getLocalName();
                     boolean begins = type.equals("startEvent") || type.equals("boundaryEvent");
                     assertThat(in(node, "incoming")).as(model.where(node)).hasSameSizeAs(arriving(model, node));
@@ -204,16 +207,15 @@ class ModelContractTest {
                 });
     }
 
-    @ParameterizedTest
-    @MethodSource("processes")
-    void takesDatesFromListedBeansOrIsoDurations(ModelFile model) {
-        assertThat(model.elements("timerEventDefinition")).allSatisfy(timer -> {
+    @Test
+    void takesDatesFromListedBeansOrIsoDurations() {
+        assertThat(inAllProcesses("timerEventDefinition")).isNotEmpty().allSatisfy(timer -> {
             String when = timer.getTextContent().strip();
             assertThat(when)
                     .matches(text -> text.matches("P(\\d+[YMWD])*(T(\\d+[HMS])+)?")
                             || DATES.stream().anyMatch(bean -> text.equals("${" + bean + ".of(execution)}")));
         });
-        assertThat(model.elements("multiInstanceLoopCharacteristics")).allSatisfy(rows -> {
+        assertThat(inAllProcesses("multiInstanceLoopCharacteristics")).isNotEmpty().allSatisfy(rows -> {
             assertThat(ROWS).contains(camunda(rows, "collection"));
             assertThat(camunda(rows, "elementVariable")).isNotEmpty();
             assertThat(text(rows, "completionCondition"))
@@ -222,16 +224,20 @@ class ModelContractTest {
         });
     }
 
-    @ParameterizedTest
-    @MethodSource("processes")
-    void waitsForMessagesNamedByWhatHasHappened(ModelFile model) {
-        assertThat(model.elements("message")).allSatisfy(message -> {
+    @Test
+    void waitsForMessagesNamedByWhatHasHappened() {
+        assertThat(inAllProcesses("message")).isNotEmpty().allSatisfy(message -> {
             assertThat(message.getAttribute("name")).matches("[a-z]+\\.[a-z-]*[a-z]+(ed|wn|ld)");
             assertThat(Path.of(
                             "src/main/java/org/hito",
                             message.getAttribute("name").split("\\.")[0]))
                     .isDirectory();
         });
+    }
+
+    @ParameterizedTest
+    @MethodSource("processes")
+    void waitsForEveryMessageThatItDeclares(ModelFile model) {
         assertThat(model.elements("messageEventDefinition"))
                 .extracting(event -> event.getAttribute("messageRef"))
                 .hasSameElementsAs(model.elements("message").stream()
@@ -239,12 +245,11 @@ class ModelContractTest {
                         .toList());
     }
 
-    @ParameterizedTest
-    @MethodSource("processes")
-    void callsModelsThatExistWithKeyAndInitiative(ModelFile model) {
+    @Test
+    void callsModelsThatExistWithKeyAndInitiative() {
         Set<String> known = Set.copyOf(processes().map(ModelFile::id).toList());
 
-        assertThat(model.elements("callActivity")).allSatisfy(call -> {
+        assertThat(inAllProcesses("callActivity")).isNotEmpty().allSatisfy(call -> {
             assertThat(known).contains(call.getAttribute("calledElement"));
             assertThat(camunda(call, "calledElementBinding")).isEqualTo("latest");
             assertThat(in(call, "in")).anyMatch(in -> in.hasAttribute("businessKey"));
@@ -262,20 +267,28 @@ class ModelContractTest {
         assertThat(decision.getAttributeNS(ModelFile.CAMUNDA_DMN, "historyTimeToLive"))
                 .matches("P\\d+D");
         assertThat(model.elements("inputExpression"))
-                .allMatch(input -> input.getAttribute("expressionLanguage").equals("feel"));
+                .isNotEmpty().allMatch(input -> input.getAttribute("expressionLanguage").equals("feel"));
         assertThat(model.elements("rule"))
-                .allSatisfy(rule -> assertThat(text(rule, "description")).isNotBlank());
+                .isNotEmpty().allSatisfy(rule -> assertThat(text(rule, "description")).isNotBlank());
         assertThat(model.elements("DMNShape")).isNotEmpty();
     }
 
-    @ParameterizedTest
-    @MethodSource("processes")
-    void hasAFormForEveryUserTask(ModelFile model) {
-        assertThat(model.elements("userTask"))
-                .extracting(task -> camunda(task, "formRef"))
-                .filteredOn(form -> !form.startsWith("$"))
-                .allSatisfy(form -> assertThat(Path.of("forms", model.module(), form + ".form"))
-                        .isRegularFile());
+    @Test
+    void hasAFormForEveryUserTask() {
+        Stream<Path> forms = processes().flatMap(model -> model.elements("userTask").stream()
+                .map(task -> camunda(task, "formRef"))
+                .filter(form -> !form.startsWith("$"))
+                .map(form -> Path.of("forms", model.module(), form + ".form")));
+
+        assertThat(forms).isNotEmpty().allSatisfy(form -> assertThat(form).isRegularFile());
+    }
+
+    static Stream<ModelFile> processesWithGateways() {
+        return processes().filter(model -> !model.elements("exclusiveGateway").isEmpty());
+    }
+
+    private static List<Element> inAllProcesses(String type) {
+        return processes().flatMap(model -> model.elements(type).stream()).toList();
     }
 
     private static Element process(ModelFile model) {

@@ -31,7 +31,7 @@ class ModelLanguageTest {
 
         assertThat(new TreeSet<>(english.stringPropertyNames())).isEqualTo(spanish.keySet());
         assertThat(english.values())
-                .allSatisfy(text -> assertThat((String) text).isNotBlank());
+                .isNotEmpty().allSatisfy(text -> assertThat((String) text).isNotBlank());
     }
 
     @Test

@@ -51,11 +51,11 @@ class ModelLayoutTest {
     void drawsFlowsStraightFromBorderToBorder(ModelFile model) {
         Diagram diagram = Diagram.of(model);
 
-        assertThat(model.flows()).allSatisfy(flow -> {
+        assertThat(model.flows()).isNotEmpty().allSatisfy(flow -> {
             String id = flow.getAttribute("id");
             assertThat(diagram.segments(id))
                     .as(id)
-                    .allMatch(line -> line.getX1() == line.getX2() || line.getY1() == line.getY2());
+                    .isNotEmpty().allMatch(line -> line.getX1() == line.getX2() || line.getY1() == line.getY2());
             List<Point2D> points = diagram.edges().get(id);
             assertThat(onBorder(diagram, flow.getAttribute("sourceRef"), points.get(0)))
                     .as(id + " start")
@@ -81,7 +81,7 @@ class ModelLayoutTest {
     void leadsNoFlowThroughANode(ModelFile model) {
         Diagram diagram = Diagram.of(model);
 
-        assertThat(model.flows()).allSatisfy(flow -> {
+        assertThat(model.flows()).isNotEmpty().allSatisfy(flow -> {
             Set<String> ends = Set.of(flow.getAttribute("sourceRef"), flow.getAttribute("targetRef"));
             assertThat(diagram.shapes().keySet())
                     .filteredOn(

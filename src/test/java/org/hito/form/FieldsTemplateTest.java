@@ -166,7 +166,7 @@ class FieldsTemplateTest {
                         "add:actors",
                         "detach:evidence:d2",
                         "refresh");
-        assertThat(all("(<button[^>]*)>", html)).allMatch(button -> button.contains("formnovalidate"));
+        assertThat(all("(<button[^>]*)>", html)).isNotEmpty().allMatch(button -> button.contains("formnovalidate"));
         assertThat(html)
                 .contains("<input type=\"hidden\" name=\"actors[0].letter\" value=\"d1\">")
                 .contains("href=\"/documents/d2\"")

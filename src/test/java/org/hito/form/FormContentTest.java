@@ -78,7 +78,7 @@ class FormContentTest {
     void givesEachComponentAnIdOfItsOwn(Form form) {
         List<String> ids = new ArrayList<>();
         walk(form, component -> ids.add(component.path("id").asString()));
-        assertThat(ids).doesNotHaveDuplicates().allMatch(id -> id.matches("Field_[A-Z][A-Za-z0-9]*"));
+        assertThat(ids).doesNotHaveDuplicates().isNotEmpty().allMatch(id -> id.matches("Field_[A-Z][A-Za-z0-9]*"));
     }
 
     @ParameterizedTest
@@ -98,12 +98,14 @@ class FormContentTest {
         });
     }
 
-    @ParameterizedTest
-    @MethodSource("forms")
-    void namesOptionsByCodes(Form form) {
-        walk(form, component -> assertThat(codes(component))
-                .as(component.path("id").asString())
-                .allMatch(code -> code.matches("[A-Z][A-Z0-9_]*")));
+    @Test
+    void namesOptionsByCodes() throws IOException {
+        List<String> options = new ArrayList<>();
+        for (Form form : forms()) {
+            walk(form, component -> codes(component).forEach(code -> options.add(form.name() + ": " + code)));
+        }
+
+        assertThat(options).isNotEmpty().allMatch(option -> option.matches("[^:]+: [A-Z][A-Z0-9_]*"));
     }
 
     @ParameterizedTest

@@ -1,5 +1,7 @@
 package org.hito.form;
 
+import java.util.HashSet;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -25,6 +27,7 @@ class HostileDataTest {
         collect(schema.fields());
         Random random = new Random(20260115);
         int refused = 0;
+        Set<String> codes = new HashSet<>();
         for (int i = 0; i < CASES; i++) {
             ObjectNode sent = object(random, 4);
             ObjectNode initial = object(random, 3);
@@ -39,9 +42,10 @@ class HostileDataTest {
 
             boolean unknown = hasUnknown(schema.fields(), sent);
             assertThat(outcome.ok() && unknown).as("case %d: %s", i, sent).isFalse();
-            assertThat(outcome.errors()).allMatch(error -> CODES.contains(error.code()));
+            outcome.errors().forEach(error -> codes.add(error.code()));
             refused += outcome.ok() ? 0 : 1;
         }
+        assertThat(codes).isNotEmpty().isSubsetOf(CODES);
         assertThat(refused).isBetween(CASES / 2, CASES - 1);
     }
 

@@ -256,7 +256,7 @@ class ActsByApiTest {
                 .filter(it -> !it.startsWith("/api/") && !OF_THE_BROWSER.contains(it))
                 .collect(Collectors.toSet());
         assertThat(acts).hasSizeGreaterThan(30).containsAll(ELSEWHERE.keySet());
-        assertThat(acts).allSatisfy(act -> assertThat(endpoints)
+        assertThat(acts).isNotEmpty().allSatisfy(act -> assertThat(endpoints)
                 .as("what does the same as the page's " + act)
                 .containsAnyElementsOf(
                         ELSEWHERE.containsKey(act)

@@ -60,7 +60,7 @@ class CalendarTest extends ProjectJourney {
                         .map(it -> tuple(it.path("day"), it.path("title")))
                         .toList());
         assertThat(director)
-                .allSatisfy(it -> assertThat(page("director", it.path("path").asString()))
+                .isNotEmpty().allSatisfy(it -> assertThat(page("director", it.path("path").asString()))
                         .contains(it.path("title").asString().split(",")[0]));
     }
 

@@ -48,13 +48,10 @@ class CockpitTest extends ProjectJourney {
                 .toList();
 
         assertThat(lines).as("all of the demonstration").hasSizeGreaterThanOrEqualTo(6);
-        assertThat(lines).allSatisfy(line -> {
+        assertThat(lines).isNotEmpty().allSatisfy(line -> {
             if (line.path("status").asString().equals("IN_CREATION")) {
                 assertThat(line.path("waitingFor")).as(line.toString()).isNotEmpty();
             }
-            assertThat(line.path("waitingFor"))
-                    .allSatisfy(
-                            it -> assertThat(it.path("who")).as(it.toString()).isNotEmpty());
             boolean uncalled = line.at("/council/next").isNull();
             assertThat(line.path("milestones"))
                     .hasSize(4)
@@ -62,13 +59,15 @@ class CockpitTest extends ProjectJourney {
                             it.path("expected").isNull() != it.path("decided").isNull()
                                     || uncalled && it.path("decided").isNull());
         });
+        assertThat(lines.stream().flatMap(line -> line.path("waitingFor").valueStream()))
+                .isNotEmpty().allSatisfy(it -> assertThat(it.path("who")).as(it.toString()).isNotEmpty());
         Set<String> late = new HashSet<>();
         client.get("auditor", "/api/initiatives?late=true&limit=200")
                 .must(200)
                 .body()
                 .path("items")
                 .forEach(it -> late.add(it.path("id").asString()));
-        assertThat(lines).allSatisfy(line -> assertThat(line.path("lateBy").asInt() > 0)
+        assertThat(lines).isNotEmpty().allSatisfy(line -> assertThat(line.path("lateBy").asInt() > 0)
                 .isEqualTo(late.contains(line.path("initiative").path("id").asString())));
     }
 
@@ -79,7 +78,7 @@ class CockpitTest extends ProjectJourney {
 
         assertThat(members).isNotEmpty();
         assertThat(waiting(members)).isNotEmpty().isSubsetOf(waiting(directors));
-        assertThat(waiting(members)).allMatch(it -> it.startsWith("Votar"));
+        assertThat(waiting(members)).isNotEmpty().allMatch(it -> it.startsWith("Votar"));
         assertThat(portfolio("admin")).isEmpty();
     }
 
@@ -128,7 +127,7 @@ class CockpitTest extends ProjectJourney {
         try (PDDocument pdf = Loader.loadPDF(paper)) {
             String text = new PDFTextStripper().getText(pdf);
             assertThat(lines)
-                    .allMatch(it -> text.contains(
+                    .isNotEmpty().allMatch(it -> text.contains(
                             it.path("initiative").path("name").asString().split(" ")[0]));
             assertThat(pdf.getNumberOfPages()).isBetween(1 + lines.size(), 1 + 2 * lines.size());
         }
@@ -201,7 +200,7 @@ class CockpitTest extends ProjectJourney {
                         .must(200)
                         .body()
                         .path("items"))
-                .allSatisfy(it -> assertThat(
+                .isNotEmpty().allSatisfy(it -> assertThat(
                                 LocalDate.parse(it.path("at").asString().substring(0, 10)))
                         .as(it.toString())
                         .isAfter(LocalDate.parse(today()).minusYears(1)));

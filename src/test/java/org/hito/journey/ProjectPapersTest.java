@@ -50,7 +50,7 @@ class ProjectPapersTest extends InitiativeJourney {
             assertThat(found).as(person).hasSize(2);
             assertThat(found.get(0).path("use").asString()).isEqualTo("Revisar el proyecto");
             assertThat(found.get(1).path("use").asString()).isEqualTo("Gasto: Estudio de rutas");
-            assertThat(found).allSatisfy(it -> {
+            assertThat(found).isNotEmpty().allSatisfy(it -> {
                 assertThat(it.path("sha256").asString()).hasSize(64);
                 assertThat(it.path("size").asInt()).isEqualTo(ApiClient.PDF.length);
                 assertThat(it.path("by").asString()).isNotBlank();

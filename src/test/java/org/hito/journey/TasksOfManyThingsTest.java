@@ -27,7 +27,7 @@ class TasksOfManyThingsTest extends ProjectJourney {
         propose(Map.of("name", of("Compra de fletes")));
 
         assertThat(EVERYBODY)
-                .allSatisfy(person -> assertThat(client.get(person, "/api/tasks?limit=200&initiative=" + initiative)
+                .isNotEmpty().allSatisfy(person -> assertThat(client.get(person, "/api/tasks?limit=200&initiative=" + initiative)
                                 .must(200)
                                 .body()
                                 .path("items")

@@ -106,7 +106,7 @@ class OldStepsTest {
         String retention = Answer.of(mvc, 200, get("/api/retention").with(as.person("admin")));
         assertThat(JsonPath.<List<Integer>>read(retention, "$.stored[?(@.kind == 'STEPS')].gone.number"))
                 .containsExactly(Math.toIntExact(count("engine_kept_process")));
-        assertThat(JsonPath.<List<Integer>>read(retention, "$.stored[*].bytes")).allMatch(it -> it > 0);
+        assertThat(JsonPath.<List<Integer>>read(retention, "$.stored[*].bytes")).isNotEmpty().allMatch(it -> it > 0);
         assertThat(Answer.of(mvc, 200, get("/retention").with(as.visitor("admin"))))
                 .contains("A los 730 días de que termina su proceso", "Lo último: " + count("engine_kept_process"));
     }

@@ -52,7 +52,7 @@ class CalendarFileTest {
                         "SEQUENCE:2\r\n",
                         "METHOD:PUBLISH\r\n");
         assertThat(Arrays.stream(file.split("\r\n")))
-                .allSatisfy(line -> assertThat(line.getBytes(java.nio.charset.StandardCharsets.UTF_8).length)
+                .isNotEmpty().allSatisfy(line -> assertThat(line.getBytes(java.nio.charset.StandardCharsets.UTF_8).length)
                         .isLessThanOrEqualTo(150));
     }
 

@@ -49,7 +49,7 @@ class EntryKeysTest {
         }
 
         assertThat(entered).hasSizeGreaterThan(200).contains("standing", "grounds");
-        assertThat(entered).allMatch(key -> List.of("entry.data.", "entry.technical.").stream()
+        assertThat(entered).isNotEmpty().allMatch(key -> List.of("entry.data.", "entry.technical.").stream()
                 .anyMatch(it -> words.containsKey(it + key)));
     }
 

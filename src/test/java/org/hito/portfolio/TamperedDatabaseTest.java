@@ -98,7 +98,7 @@ class TamperedDatabaseTest {
         assertThat(records.compare()).isEmpty();
         earlier.look(Duration.ofSeconds(3));
         assertThat(earlier.last()).isEmpty();
-        assertThat(verifier.verifyAll()).allMatch(Verdict::whole);
+        assertThat(verifier.verifyAll()).isNotEmpty().allMatch(Verdict::whole);
         assertThat(checkpoints.alarms()).isEmpty();
         assertThat(page("auditor", "/")).doesNotContain("alarms-title");
         assertThat(page("auditor", "/audit/verification"))
@@ -383,7 +383,7 @@ class TamperedDatabaseTest {
                         "UPDATE audit_stream SET seq = f.seq - 1, hash = f.prev FROM forged f WHERE name = f.stream",
                         "DROP TABLE forged"),
                 "SELECT 1");
-        assertThat(verifier.verifyAll()).allMatch(Verdict::whole);
+        assertThat(verifier.verifyAll()).isNotEmpty().allMatch(Verdict::whole);
     }
 
     /** Where a word is written that there is none of, in which rows, and the page of the thing. */

@@ -344,7 +344,7 @@ class ToldDemonstrationTest {
         assertThat(open)
                 .extracting(TaskRow::process)
                 .contains("operating-year", "condition-follow-up", "firm-call", "project-gate", "phase-mobilisation");
-        assertThat(open).allSatisfy(it -> assertThat(opened.get(it.id()))
+        assertThat(open).isNotEmpty().allSatisfy(it -> assertThat(opened.get(it.id()))
                 .contains(titles.say(listed.get(it.id()).saidInInitiative())));
     }
 

@@ -31,7 +31,7 @@ class TrailSentencesTest {
         Set<String> events = events();
 
         assertThat(events).contains("task.submitted", "initiative.held", "council.round-closed");
-        assertThat(events).filteredOn(event -> !texts.containsKey(event)).allSatisfy(event -> assertThat(texts)
+        assertThat(events).filteredOn(event -> !texts.containsKey(event)).isNotEmpty().allSatisfy(event -> assertThat(texts)
                 .containsKey("trail." + event));
     }
 

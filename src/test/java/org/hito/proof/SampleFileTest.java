@@ -51,7 +51,7 @@ class SampleFileTest {
                 get("/api" + DRAWN + "dos mil").with(as.person("auditor")).locale(Locale.ENGLISH));
         UnpackedProof sample = UnpackedProof.of(first, folder.resolve("first"));
         UnpackedProof later = UnpackedProof.of(again, folder.resolve("again"));
-        assertThat(sample.files()).isEqualTo(later.files()).allSatisfy(it -> assertThat(
+        assertThat(sample.files()).isEqualTo(later.files()).isNotEmpty().allSatisfy(it -> assertThat(
                         later.folder().resolve(it))
                 .hasSameBinaryContentAs(sample.folder().resolve(it)));
         assertThat(again).isEqualTo(first);

@@ -99,7 +99,7 @@ class WholeProofTest {
         }
         assertThat(proof.files().stream().filter(it -> it.matches("decisions/[^.]+\\.html")))
                 .as("each vote tells what was asked, also where it was asked before")
-                .allSatisfy(page -> assertThat(proof.text(page).split("Qué se pide al consejo", -1))
+                .isNotEmpty().allSatisfy(page -> assertThat(proof.text(page).split("Qué se pide al consejo", -1))
                         .hasSameSizeAs(proof.text(page).split("votación terminada el", -1)));
         List<Map<String, Object>> attached = jdbc.queryForList(
                 """

@@ -64,7 +64,7 @@ class LargeDataTest {
         assertThat(count("person")).isEqualTo(people);
         assertThat(count("council_body")).isEqualTo(bodies);
         assertThat(records.compare()).isEmpty();
-        assertThat(verifier.verifyAll()).allMatch(Verdict::whole);
+        assertThat(verifier.verifyAll()).isNotEmpty().allMatch(Verdict::whole);
         checkpoints.make();
         assertThat(checkpoints.alarms()).isEmpty();
     }

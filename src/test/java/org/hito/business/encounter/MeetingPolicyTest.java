@@ -52,7 +52,7 @@ class MeetingPolicyTest {
         List<Proposal> proposed = MeetingPolicy.propose(firms, Map.of());
 
         assertThat(proposed).doesNotHaveDuplicates();
-        assertThat(firms).allSatisfy(firm -> assertThat(proposed)
+        assertThat(firms).isNotEmpty().allSatisfy(firm -> assertThat(proposed)
                 .filteredOn(it -> it.one().equals(firm) || it.other().equals(firm))
                 .hasSizeBetween(2, 3));
         List<Turns.Pair> pairs = proposed.stream()

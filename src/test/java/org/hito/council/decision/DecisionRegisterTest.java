@@ -381,7 +381,7 @@ class DecisionRegisterTest {
         List<MemberRecord> read = scene.as(council.chair(), () -> records.of(council.body()));
 
         assertThat(read).extracting(MemberRecord::person).containsExactlyElementsOf(members);
-        assertThat(read).allSatisfy(it -> {
+        assertThat(read).isNotEmpty().allSatisfy(it -> {
             assertThat(it.called()).isEqualTo(2);
             assertThat(it.cast() + it.represented() + it.recused() + it.missed())
                     .isEqualTo(2);

@@ -162,7 +162,7 @@ class MinutesOfSessionTest {
         byte[] pdf = paper.of(minutes, "es");
         String read = Paper.text(pdf);
         assertThat(minutes.spanish().words())
-                .allSatisfy(word -> assertThat(Paper.tight(read)).contains(Paper.tight(word)));
+                .isNotEmpty().allSatisfy(word -> assertThat(Paper.tight(read)).contains(Paper.tight(word)));
         assertThat(minutes.status()).isEqualTo(MinutesStatus.SIGNED);
         assertThat(read)
                 .contains("Fecha 12 de marzo de 2027, de 15:04 a 16:07")

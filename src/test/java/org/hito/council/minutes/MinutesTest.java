@@ -78,7 +78,7 @@ class MinutesTest {
         String read = Paper.text(pdf);
 
         assertThat(minutes.spanish().words())
-                .allSatisfy(word -> assertThat(Paper.tight(read)).contains(Paper.tight(word)));
+                .isNotEmpty().allSatisfy(word -> assertThat(Paper.tight(read)).contains(Paper.tight(word)));
         assertThat(read)
                 .contains("Acta núm. 1")
                 .contains("12 de marzo de 2027")
@@ -139,7 +139,7 @@ class MinutesTest {
         String read = Paper.text(paper.of(minutes, "en"));
 
         assertThat(minutes.english().words())
-                .allSatisfy(word -> assertThat(Paper.tight(read)).contains(Paper.tight(word)));
+                .isNotEmpty().allSatisfy(word -> assertThat(Paper.tight(read)).contains(Paper.tight(word)));
         assertThat(read).contains("Minutes no. 1").contains("this is their English copy");
         assertThat(minutes.english().parts()).hasSameSizeAs(minutes.spanish().parts());
     }

@@ -356,7 +356,7 @@ class RoundLifeTest {
     void a_seat_of_a_party_is_proposed_for_recusal_but_not_recused() {
         Before council = scene.council(3, CouncilRule.SIMPLE, List.of("entidad 2"));
         assertThat(scene.last(council).roll()).extracting(RollSeat::interested).containsExactly(false, true, false);
-        assertThat(scene.last(council).roll()).allMatch(RollSeat::mayVote);
+        assertThat(scene.last(council).roll()).isNotEmpty().allMatch(RollSeat::mayVote);
     }
 
     @Test

@@ -121,7 +121,7 @@ class RoundRaceTest {
         List<Throwable> refused = race(List.of(
                 () -> scene.vote(council, 4, Vote.REJECT),
                 () -> scene.run(member, () -> recuse.execute(round, "Impedimento"))));
-        assertThat(refused).allMatch(NotAllowed.class::isInstance);
+        assertThat(refused).hasSizeLessThan(2).hasOnlyElementsOfType(NotAllowed.class);
         RollSeat seat = scene.last(council).roll().get(4);
         assertThat(seat.recused()).isTrue();
         assertThat(seat.voted()).isFalse();
@@ -162,7 +162,7 @@ class RoundRaceTest {
         }
         writers.add(() -> scene.run(council.members().get(7), () -> recuse.execute(round, "Impedimento")));
         writers.add(() -> scene.run(council.chair(), () -> ruleOnRecusal.execute(round, claim, true, "Así es")));
-        assertThat(race(writers)).allMatch(StateMoved.class::isInstance);
+        assertThat(race(writers)).hasSizeLessThan(writers.size()).hasOnlyElementsOfType(StateMoved.class);
         Round closed = scene.last(council);
         assertThat(closed.number()).isEqualTo(1);
         assertThat(closed.end().outcome()).isEqualTo(Outcome.APPROVED);

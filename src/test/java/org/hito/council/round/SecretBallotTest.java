@@ -130,7 +130,7 @@ class SecretBallotTest {
         Round closed = scene.last(council);
         assertThat(closed.end().outcome()).isEqualTo(Outcome.RETURNED);
         assertThat(closed.tally().count(Vote.RETURN)).isEqualTo(2);
-        assertThat(closed.roll()).allMatch(it -> it.voted() && it.ballot() == null);
+        assertThat(closed.roll()).isNotEmpty().allMatch(it -> it.voted() && it.ballot() == null);
         assertThat(Files.exists(key(round))).isFalse();
         assertThat(jdbc.sql("SELECT count(*) FROM council_sealed_vote WHERE round = ?")
                         .param(round)

@@ -274,7 +274,7 @@ class SessionEdgeTest {
                 () -> scene.run(secretary, () -> open.execute(session, 2)),
                 () -> scene.run(council.chair(), () -> close.execute(session))));
 
-        assertThat(refused).hasSizeLessThan(2).allMatch(StateMoved.class::isInstance);
+        assertThat(refused).hasSizeLessThan(2).hasOnlyElementsOfType(StateMoved.class);
         String closed = client.ok(secretary, get(path), null);
         assertThat(JsonPath.<String>read(closed, "$.status")).isEqualTo("CLOSED");
         assertThat(JsonPath.<String>read(closed, "$.agenda[1].status"))
@@ -296,7 +296,7 @@ class SessionEdgeTest {
                 () -> scene.run(council.members().get(1), () -> scene.cast(round, Vote.APPROVE)),
                 () -> scene.run(council.chair(), () -> close.execute(session))));
 
-        assertThat(refused).hasSizeLessThan(2).allMatch(StateMoved.class::isInstance);
+        assertThat(refused).hasSizeLessThan(2).hasOnlyElementsOfType(StateMoved.class);
         boolean counted = scene.rounds(council).stream()
                 .filter(it -> it.id().equals(round))
                 .findFirst()

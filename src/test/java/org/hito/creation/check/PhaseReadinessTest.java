@@ -22,8 +22,8 @@ class PhaseReadinessTest {
         List<Map<String, Object>> rows = evaluate(ready());
 
         assertThat(rows).extracting(row -> row.get("point")).containsExactly((Object[]) POINTS);
-        assertThat(rows).allMatch(row -> row.get("met").equals(true));
-        assertThat(rows).allMatch(row -> row.get("reason").equals(row.get("point") + "_MET"));
+        assertThat(rows).isNotEmpty().allMatch(row -> row.get("met").equals(true));
+        assertThat(rows).isNotEmpty().allMatch(row -> row.get("reason").equals(row.get("point") + "_MET"));
     }
 
     @ParameterizedTest
@@ -64,7 +64,7 @@ class PhaseReadinessTest {
                 "hasFunding", false)));
 
         assertThat(rows).extracting(row -> row.get("point")).containsExactly((Object[]) POINTS);
-        assertThat(rows).allMatch(row -> row.get("met").equals(false));
+        assertThat(rows).isNotEmpty().allMatch(row -> row.get("met").equals(false));
     }
 
     private static Map<String, Object> ready() {

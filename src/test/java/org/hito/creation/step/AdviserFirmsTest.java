@@ -147,7 +147,7 @@ class AdviserFirmsTest {
                 admin,
                 put("/api/bodies/" + body + "/seats/" + left + "/holder"),
                 "{\"person\":\"%s\",\"post\":\"MANAGER\"}".formatted(username));
-        assertThat(bodies.seats(body)).allMatch(seat -> seat.holder() == null);
+        assertThat(bodies.seats(body)).isNotEmpty().allMatch(seat -> seat.holder() == null);
 
         tell(stage, "Mediciones Bello", ActorKind.FIRM);
         assertThat(strangers(admin, body)).isEmpty();

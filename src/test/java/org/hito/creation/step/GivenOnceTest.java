@@ -55,7 +55,7 @@ class GivenOnceTest {
         String page = Answer.of(mvc, 200, get("/tasks/" + task).with(as.visitor(stage.director())));
 
         assertThat(List.of("businessCapacity", "institutionalCapacity", "politicalWill", "marketDynamics"))
-                .allSatisfy(it -> assertThat(page)
+                .isNotEmpty().allSatisfy(it -> assertThat(page)
                         .contains("<input type=\"checkbox\" class=\"form-check-input\" name=\"" + it
                                 + "Evidence\" value=\"" + study));
     }

@@ -145,7 +145,7 @@ class PrepareEndsTest {
                 .filteredOn(it -> it.kind() == Kind.POLICY)
                 .extracting(Backing::ends)
                 .containsExactly(LocalDate.of(year, 12, 31));
-        assertThat(known).allMatch(it -> !it.ends().isBefore(calendar.today()));
+        assertThat(known).isNotEmpty().allMatch(it -> !it.ends().isBefore(calendar.today()));
     }
 
     @Test

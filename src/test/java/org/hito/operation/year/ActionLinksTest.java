@@ -112,7 +112,7 @@ class ActionLinksTest {
 
         String shown = Answer.of(mvc, 200, get(link).accept("text/html"));
         assertThat(shown).contains("Hacer el estudio", "Ana Ruiz").doesNotContain("Otra cosa secreta");
-        assertThat(actions.of(year(stage))).allMatch(YearAction::ahead);
+        assertThat(actions.of(year(stage))).isNotEmpty().allMatch(YearAction::ahead);
 
         Answer.of(mvc, 422, post(link).param("progress", "120").accept("text/html"));
         Answer.of(

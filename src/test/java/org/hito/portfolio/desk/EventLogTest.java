@@ -94,7 +94,7 @@ class EventLogTest {
                 .map(it -> it.path("id").asString())
                 .collect(Collectors.toSet());
         assertThat(objects).hasSize(log.path("objects").size());
-        assertThat(log.path("events")).allSatisfy(it -> {
+        assertThat(log.path("events")).isNotEmpty().allSatisfy(it -> {
             assertThat(OffsetDateTime.parse(it.path("time").asString())).isNotNull();
             assertThat(it.path("relationships").valueStream().map(to -> to.path("objectId")
                             .asString()))

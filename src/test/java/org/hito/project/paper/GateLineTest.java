@@ -41,7 +41,7 @@ class GateLineTest {
 
     @Test
     void a_closed_project_has_passed_all_of_them() {
-        assertThat(legs(Gate.G4, ProjectStatus.CLOSED)).allMatch(it -> it.place() == Place.PASSED);
+        assertThat(legs(Gate.G4, ProjectStatus.CLOSED)).isNotEmpty().allMatch(it -> it.place() == Place.PASSED);
     }
 
     private static List<Leg> legs(Gate gate, ProjectStatus status, Decision... decisions) {
