@@ -95,19 +95,20 @@ class ModelCodeTest {
             "project/form-working-group");
 
     @Test
-    void hasTheDelegateOfEveryServiceTaskAndNoOther() {
+    void hasTheDelegateOfEveryServiceTaskAndNoOther() throws IOException {
         Set<String> called = ModelFile.processes().stream()
                 .flatMap(model -> model.elements("serviceTask").stream())
                 .map(task -> camunda(task, "delegateExpression"))
                 .map(expression -> expression.substring(2, expression.length() - 1))
                 .collect(Collectors.toCollection(TreeSet::new));
+        called.addAll(released(Pattern.compile("\\$\\{(\\w+Delegate)}")));
 
         assertThat(beans(type -> type.getSimpleName().endsWith("Delegate"))).isEqualTo(called);
     }
 
     @Test
     void hasTheBeanOfEveryDateRowAndConditionAndNoOther() throws IOException {
-        Set<String> asked = new TreeSet<>();
+        Set<String> asked = new TreeSet<>(released(BEAN));
         for (ModelFile model : ModelFile.processes()) {
             Matcher bean = BEAN.matcher(Files.readString(model.path()));
             while (bean.find()) {
@@ -116,6 +117,14 @@ class ModelCodeTest {
         }
 
         assertThat(beans(ModelBean.class::isAssignableFrom)).isEqualTo(asked);
+    }
+
+    /** Beans that released models name stay, because running processes and regional folders still call them. */
+    private static List<String> released(Pattern bean) throws IOException {
+        return bean.matcher(Files.readString(COMPILED.resolve("region/released.json")))
+                .results()
+                .map(it -> it.group(1))
+                .toList();
     }
 
     @Test

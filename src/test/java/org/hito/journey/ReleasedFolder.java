@@ -28,7 +28,7 @@ record ReleasedFolder(Database database, Path data) {
 
     static ReleasedFolder of(String commit) throws IOException, SQLException {
         Path released = Path.of("src/test/resources/released", commit);
-        Path data = Path.of("target/test-data/" + ProcessHandle.current().pid() + "-" + commit);
+        Path data = Files.createTempDirectory(Files.createDirectories(Path.of("target/test-data")), commit);
         FileSystemUtils.copyRecursively(released.resolve("data"), data);
         Database database = TestPostgres.empty();
         try (Connection owner = database.asOwner();

@@ -1,5 +1,7 @@
 package org.hito.journey;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedClass;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -18,25 +20,32 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Whoever wrote a program, or settings, for the released version can keep them: see {@code released/a10608f/README.md}. */
+/** Programs and settings written for a release keep working: see {@code src/test/resources/released/README.md}. */
+@ParameterizedClass
+@ValueSource(strings = {"a10608f", "18e81ffd"})
 class ReleasedInterfaceTest {
 
-    private static final Path RELEASED = Path.of("src/test/resources/released/a10608f");
     private static final Path DOCUMENT = Path.of("src/docs/openapi.json");
 
     private final JsonMapper json = new JsonMapper();
+    private final Path release;
+
+    ReleasedInterfaceTest(String commit) {
+        release = Path.of("src/test/resources/released", commit);
+    }
 
     @Test
     void theInterfaceStillHasWhatWasReleased() {
-        JsonNode released = read(RELEASED.resolve("openapi.json"));
-        JsonNode answered = json.readerForUpdating(released).readValue(read(RELEASED.resolve("corrected.json")));
+        JsonNode released = read(release.resolve("openapi.json"));
+        Path corrections = release.resolve("corrected.json");
+        JsonNode answered = Files.exists(corrections) ? json.readerForUpdating(released).readValue(read(corrections)) : released;
 
         assertThat(InterfaceBreaks.between(answered, read(DOCUMENT))).isEmpty();
     }
 
     @Test
     void whateverIsTakenAwayIsNamed() {
-        JsonNode released = read(RELEASED.resolve("openapi.json"));
+        JsonNode released = read(release.resolve("openapi.json"));
         JsonNode changed = released.deepCopy();
         ObjectNode paths = (ObjectNode) changed.path("paths");
         paths.remove("/api/search");
@@ -105,13 +114,18 @@ class ReleasedInterfaceTest {
 
     @Test
     void settingsAreStillRead() {
-        String code = files("src/main/java", ".java").map(this::text).collect(Collectors.joining());
+        String code = files("src/main/java", ".java").map(this::text).collect(Collectors.joining()) + text(Path.of("src/main/resources/application.yaml"));
 
         assertThat(promised("settings").valueStream().map(JsonNode::asString))
                 .hasSizeGreaterThan(5)
-                .allSatisfy(setting -> assertThat(code.contains("${" + setting) || isBound(code, setting))
+                .allSatisfy(setting -> assertThat(isNamed(code, setting) || isBound(code, setting))
                         .as(setting)
                         .isTrue());
+    }
+
+    /** Whether it appears as a placeholder, or as a string that is passed to the environment. */
+    private static boolean isNamed(String code, String setting) {
+        return Stream.of("${%s}", "${%s:", "\"%s\"").map(it -> it.formatted(setting)).anyMatch(code::contains);
     }
 
     /** Whether a record of settings has it: {@code hito.mail.public-url} is {@code publicUrl} of {@code hito.mail}. */
@@ -124,7 +138,7 @@ class ReleasedInterfaceTest {
     }
 
     private JsonNode promised(String what) {
-        return read(RELEASED.resolve("forms-and-settings.json")).path(what);
+        return read(release.resolve("forms-and-settings.json")).path(what);
     }
 
     private JsonNode read(Path file) {

@@ -18,10 +18,12 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 /** Holds a form to what Hito shows and reads: what comes with Hito is read by name, in reports and in later forms. */
 final class FormCheck {
 
+    private final ReleasedModels released;
     private final Set<String> read;
     private final List<ModelFault> faults;
 
-    FormCheck(List<ModelFault> faults) {
+    FormCheck(ReleasedModels released, List<ModelFault> faults) {
+        this.released = released;
         this.read = records();
         this.faults = faults;
     }
@@ -60,12 +62,12 @@ final class FormCheck {
         Map<String, FormField> before = answers(standard.fields(), new TreeMap<>());
         before.forEach((path, field) -> {
             FormField kept = now.get(path);
-            if (kept == null) {
+            if (kept == null && !released.isAddedLater(file, path)) {
                 faults.add(new ModelFault(
                         file,
                         path,
                         "is gone, and Hito reads it; keep the field, and take off 'required' if nobody has to answer"));
-            } else if (kept.type() != field.type()) {
+            } else if (kept != null && kept.type() != field.type()) {
                 faults.add(new ModelFault(
                         file,
                         path,
@@ -83,7 +85,7 @@ final class FormCheck {
         }
     }
 
-    private static Map<String, FormField> answers(List<FormField> fields, Map<String, FormField> found) {
+    static Map<String, FormField> answers(List<FormField> fields, Map<String, FormField> found) {
         for (FormField field : fields) {
             if (!field.key().isEmpty()) {
                 found.put(field.path(), field);

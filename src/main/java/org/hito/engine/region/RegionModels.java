@@ -41,8 +41,9 @@ public final class RegionModels {
     public List<ModelFault> faults() {
         List<ModelFault> faults = new ArrayList<>();
         SortedMap<String, byte[]> all = together();
-        Vocabulary words = Vocabulary.of(standard);
-        FormCheck forms = new FormCheck(faults);
+        ReleasedModels released = ReleasedModels.load();
+        Vocabulary words = Vocabulary.of(standard).plus(released.vocabulary());
+        FormCheck forms = new FormCheck(released, faults);
         region.forEach((file, content) -> {
             if (file.endsWith(".form")) {
                 forms.check(file, content, standard.get(file));

@@ -36,6 +36,20 @@ record Vocabulary(Set<String> expressions, Set<String> variables, Set<String> me
         return words;
     }
 
+    Vocabulary plus(Vocabulary other) {
+        return new Vocabulary(
+                union(expressions, other.expressions),
+                union(variables, other.variables),
+                union(messages, other.messages),
+                union(roles, other.roles));
+    }
+
+    private static Set<String> union(Set<String> first, Set<String> second) {
+        Set<String> all = new HashSet<>(first);
+        all.addAll(second);
+        return all;
+    }
+
     private static void collect(Pattern pattern, int group, String text, Set<String> found) {
         Matcher each = pattern.matcher(text);
         while (each.find()) {

@@ -1,0 +1,247 @@
+package org.hito.journey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Base64;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.camunda.bpm.engine.ManagementService;
+import org.camunda.bpm.engine.RuntimeService;
+import org.hito.platform.MovableClock;
+import org.hito.proof.UnpackedProof;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.context.ActiveProfiles;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Upgrades the data that commit a10608f wrote; see {@code released/a10608f/README.md}. */
+class FormatOneIT extends ReleasedData {
+
+    private static final String COMMIT = "a10608f";
+    private static final String WRITTEN = "2026-12-18T17:00:00Z";
+
+    @Autowired
+    ManagementService management;
+
+    @Autowired
+    RuntimeService runtime;
+
+    @DynamicPropertySource
+    static void open(DynamicPropertyRegistry settings) throws IOException, SQLException {
+        ReleasedFolder.of(COMMIT).open(settings, WRITTEN);
+    }
+
+    @Override
+    String commit() {
+        return COMMIT;
+    }
+
+    /** The 27 of that release, and three founding tasks that the upgrade opens for operating initiatives. */
+    @Override
+    int kindsOfOpenTasks() {
+        return 30;
+    }
+
+    /** Minutes that are signed make a checkpoint: the third, if the two of that time are found and signed by the key there. */
+    @Test
+    void theTrailFitsTheCheckpointsOfThatTimeAndTheyGoOn() {
+        people.theTrailIsWhole();
+        String minutes = "/api/minutes/"
+                + client.get("chair", "/api/minutes?status=DRAFT")
+                        .must(200)
+                        .body()
+                        .at("/items/0/id")
+                        .asString();
+        Map<String, String> signature = Map.of("password", "hito-demo", "statement", "Dice lo que pasó.");
+
+        client.post("chair", minutes + "/approve", Map.of()).must(200);
+        client.post("chair", minutes + "/signatures", signature).must(200);
+        client.post("secretary", minutes + "/signatures", signature).must(200);
+
+        assertThat(client.get("chair", minutes)
+                        .must(200)
+                        .body()
+                        .path("checkpoint")
+                        .asString())
+                .as("continues the two of that time")
+                .matches("[3-9] .*");
+        people.theTrailIsWhole();
+    }
+
+    @Test
+    void whatOperatedThenBeginsItsYearByItself() {
+        List<String> operating = client.get("director", "/api/initiatives?status=OPERATING&limit=100")
+                .must(200)
+                .body()
+                .path("items")
+                .valueStream()
+                .map(it -> it.path("id").asString())
+                .toList();
+        assertThat(operating).isNotEmpty().allSatisfy(id -> {
+            assertThat(people.years(id)).singleElement().satisfies(year -> {
+                assertThat(year.path("year").asInt()).isEqualTo(2026);
+                assertThat(year.path("status").asString()).isEqualTo("PLANNING");
+            });
+            people.work(
+                    id,
+                    it -> !it.path("project").isObject(),
+                    () -> people.years(id).get(0).path("status").asString().equals("APPROVED"));
+            anActionEndsLaterJustAsShownBefore(
+                    "/api/initiatives/" + id + "/years/2026/actions/",
+                    people.years(id).get(0).path("actions").get(0));
+        });
+    }
+
+    private void anActionEndsLaterJustAsShownBefore(String actions, JsonNode action) {
+        String path = actions + action.path("id").asString();
+        Map<String, Object> late = Map.of("progress", 50, "end", "2027-02-01");
+
+        JsonNode moves = client.post("professional", path + "/preview", late)
+                .must(200)
+                .body()
+                .path("moves");
+        JsonNode told = client.post("professional", path, late).must(200).body().at("/actions/0");
+
+        assertThat(moves).singleElement().satisfies(move -> {
+            assertThat(move.path("from")).isEqualTo(action.path("end"));
+            assertThat(move.path("to")).isEqualTo(told.path("end"));
+        });
+        assertThat(told.path("status").asString()).isEqualTo("UNDER_WAY");
+        client.post("chair", path, late).must(403);
+        client.post("director", path, Map.of("progress", 101)).must(422);
+    }
+
+    @Test
+    void sessionsAreHeldToTheirEnd() {
+        people.work("", it -> it.path("initiative").isNull(), () -> client.get("chair", "/api/sessions?limit=100")
+                .must(200)
+                .body()
+                .path("items")
+                .valueStream()
+                .allMatch(it -> it.path("status").asString().equals("CLOSED")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"decide-enrolment", "declare-primary-identity", "verify-condition"})
+    void whatIsAskedBesideThePhasesIsAnswered(String definition) {
+        String person = definition.equals("verify-condition") ? "chair" : "director";
+        Predicate<JsonNode> asked = it -> it.path("definition").asString().equals(definition);
+        JsonNode task = people.tasks(person, asked).get(0);
+
+        player.complete(person, task.path("initiative").path("id").asString(), task, Map.of());
+
+        assertThat(people.tasks(person, it -> it.path("id").equals(task.path("id"))))
+                .isEmpty();
+    }
+
+    @Test
+    void aRoundThatRunsOutOfTimeIsFollowedByAnother() {
+        JsonNode project = project("Ante el Consejo Promotor");
+        int decisions = decisions(project);
+        String initiative = project.path("initiative").asString();
+        List<JsonNode> rounds = roundsOn(project);
+        assertThat(rounds).hasSize(1);
+
+        itsTimeIsOver(rounds.get(0).path("item").path("id").asString(), "BoundaryEvent_RoundDeadline");
+
+        assertThat(roundsOn(project)).hasSize(2);
+        people.work(
+                initiative,
+                it -> it.path("project").path("id").equals(project.path("id")),
+                () -> decisions(project) > decisions);
+    }
+
+    private List<JsonNode> roundsOn(JsonNode project) {
+        return client.get(
+                        "chair",
+                        "/api/rounds?limit=100&initiative="
+                                + project.path("initiative").asString())
+                .must(200)
+                .body()
+                .path("items")
+                .valueStream()
+                .filter(it -> it.path("item")
+                        .path("title")
+                        .asString()
+                        .contains(project.path("name").asString()))
+                .toList();
+    }
+
+    @Test
+    void aConditionThatIsNotMetInTimeLapses() {
+        String initiative = people.initiative("Textil");
+        String condition = client.get("director", "/api/conditions?initiative=" + initiative)
+                .must(200)
+                .body()
+                .path("items")
+                .valueStream()
+                .filter(it -> it.path("status").asString().equals("OPEN"))
+                .map(it -> it.path("id").asString())
+                .findFirst()
+                .orElseThrow();
+
+        itsTimeIsOver(condition, "BoundaryEvent_DueDatePassed");
+
+        assertThat(client.get("director", "/api/conditions/" + condition)
+                        .must(200)
+                        .body()
+                        .path("status")
+                        .asString())
+                .isEqualTo("LAPSED");
+        assertThat(player.tasks("council1", initiative))
+                .as("its milestone is before the council again")
+                .anyMatch(it -> !it.path("project").isObject());
+    }
+
+    /** The timer rings a year later, and finds that its day has come. */
+    private void itsTimeIsOver(String businessKey, String timer) {
+        clock.advance(Duration.ofDays(365));
+        String instance = runtime.createProcessInstanceQuery()
+                .processInstanceBusinessKey(businessKey)
+                .singleResult()
+                .getId();
+        management.executeJob(management
+                .createJobQuery()
+                .processInstanceId(instance)
+                .activityId(timer)
+                .singleResult()
+                .getId());
+        clock.moveTo(Instant.parse(WRITTEN));
+    }
+}

@@ -1,0 +1,301 @@
+package org.hito.journey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Base64;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.camunda.bpm.engine.ManagementService;
+import org.camunda.bpm.engine.RuntimeService;
+import org.hito.platform.MovableClock;
+import org.hito.proof.UnpackedProof;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.context.ActiveProfiles;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Checks that the data of every release must pass: they open whole, and work continues on the models, forms and timers that the
+ * release left running. Each test works on records that no other test touches.
+ */
+@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT)
+@ActiveProfiles("demo")
+@Import(StandingClock.class)
+@TestInstance(Lifecycle.PER_CLASS)
+abstract class ReleasedData {
+
+    private static final List<String> READERS = List.of("director", "council1", "auditor", "admin");
+    private static final Pattern LINK = Pattern.compile("<a [^>]*href=\"(/[^\"#?]*)\"");
+    private static final String ID = "[0-9a-f]{8}-[0-9a-f-]{27}|\\d+";
+
+    @LocalServerPort
+    int port;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    MovableClock clock;
+
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @Autowired
+    Environment settings;
+
+    private final HttpClient browser =
+            HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NORMAL).build();
+    ApiClient client;
+    Player player;
+    ReleasedWork people;
+    private final Map<String, Integer> forms = new TreeMap<>();
+
+    /** The folder of the release below {@code src/test/resources/released}. */
+    abstract String commit();
+
+    /** How many different user tasks are open after the upgrade. */
+    abstract int kindsOfOpenTasks();
+
+    @BeforeAll
+    void openForms() {
+        clock.moveTo(StandingClock.day(settings));
+        client = new ApiClient(port, as);
+        player = new Player(client, clock);
+        people = new ReleasedWork(client, player);
+        for (String person : ReleasedWork.EVERYBODY) {
+            for (JsonNode task : people.tasks(person, it -> true)) {
+                forms.computeIfAbsent(task.path("definition").asString(), it -> client.get(
+                                person, "/api/tasks/" + task.path("id").asString() + "/form")
+                        .status());
+            }
+        }
+    }
+
+    @BeforeEach
+    void thatDay() {
+        clock.moveTo(StandingClock.day(settings));
+    }
+
+    @Test
+    void everyOpenTaskStillHasItsForm() {
+        assertThat(forms)
+                .hasSize(kindsOfOpenTasks())
+                .allSatisfy((kind, status) -> assertThat(status).as(kind).isEqualTo(200));
+    }
+
+    @Test
+    void theAuditLogMatchesItsCheckpoints() {
+        people.theTrailIsWhole();
+    }
+
+    /** Where the trail of that time is silent, nothing is told to be wrong. */
+    @Test
+    void whatWasWrittenThenIsCheckedWithoutThisServer(@TempDir Path folder) throws Exception {
+        byte[] zip = browser.send(
+                        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/audit/proof.zip"))
+                                .header("Authorization", as.bearer("auditor"))
+                                .build(),
+                        BodyHandlers.ofByteArray())
+                .body();
+
+        UnpackedProof.Verdict verdict = UnpackedProof.of(zip, folder).verify();
+
+        assertThat(verdict.says()).contains("Everything fits");
+        assertThat(verdict.exit()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"director", "council1", "auditor", "admin"})
+    void everyKindOfPageOpens(String person) {
+        String session = as.session(person);
+        Map<String, String> refused = new TreeMap<>();
+        Set<String> kinds = new TreeSet<>(Set.of("/"));
+        Deque<String> ahead = new ArrayDeque<>(kinds);
+        while (!ahead.isEmpty()) {
+            String path = ahead.remove();
+            HttpResponse<String> page = read(path, session);
+            if (page.statusCode() != 200 || page.uri().getPath().equals("/sign-in")) {
+                refused.put(path, String.valueOf(page.statusCode()));
+            }
+            LINK.matcher(page.body())
+                    .results()
+                    .map(it -> it.group(1))
+                    .filter(it -> kinds.add(it.replaceAll(ID, "*")))
+                    .forEach(ahead::add);
+        }
+
+        assertThat(refused).isEmpty();
+        assertThat(kinds).hasSizeGreaterThan(person.equals("admin") ? 10 : 40);
+    }
+
+    /** Each list, and the first thing of it with all that is told about it. */
+    @Test
+    void everythingThatTheInterfaceToldIsToldStill() {
+        List<String> paths = new JsonMapper()
+                        .readTree(Path.of("src/test/resources/released", commit(), "openapi.json")
+                                .toFile())
+                        .path("paths")
+                        .properties()
+                        .stream()
+                        .filter(it -> it.getValue().has("get"))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        Map<String, Integer> failed = new TreeMap<>();
+        Set<String> told = new TreeSet<>();
+        for (String person : READERS) {
+            Map<String, String> first = new HashMap<>();
+            for (String path : paths) {
+                String list = path.replaceFirst("/\\{.*", "");
+                String filled = path.replaceFirst("\\{[^}]+}", first.getOrDefault(list, "unknown"))
+                        .replaceAll("\\{[^}]+}", "1");
+                ApiClient.Answer answer = client.get(person, filled);
+                if (answer.status() >= 500) {
+                    failed.put(person + " " + filled, answer.status());
+                } else if (answer.status() == 200) {
+                    told.add(path);
+                    first.putIfAbsent(path, answer.body().at("/items/0/id").asString("unknown"));
+                }
+            }
+        }
+
+        assertThat(failed).isEmpty();
+        assertThat(told).hasSizeGreaterThan(60);
+    }
+
+    @Test
+    void whoeverWasSignedInIsNotThrownOutWithAnError() {
+        String id = jdbc.queryForObject(
+                "SELECT session_id FROM spring_session WHERE principal_name = 'director' ORDER BY creation_time LIMIT 1",
+                String.class);
+
+        HttpResponse<String> page =
+                read("/me", Base64.getEncoder().encodeToString(id.getBytes(StandardCharsets.UTF_8)));
+
+        assertThat(page.statusCode()).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Agroindustria, MOBILISATION",
+        "Moda Infantil, MOBILISATION",
+        "Servicios de Medicina, STRUCTURING",
+        "Cafés Especiales, STRATEGY",
+        "Industrias Creativas, STRUCTURING",
+        "Construcción, STRUCTURING",
+        "Logística, IMPLEMENTATION"
+    })
+    void aPhaseThatHadBegunIsFinishedAndApproved(String name, String phase) {
+        String id = people.initiative(name);
+        assertThat(milestone(id, phase)).isNotEqualTo("APPROVED");
+
+        people.work(id, it -> !it.has("project") || it.path("project").isNull(), () -> milestone(id, phase)
+                .startsWith("APPROVED"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Idea por ajustar",
+                "Revisión por hacer",
+                "Fuera del alcance",
+                "De una sola empresa",
+                "Formulación por hacer",
+                "Avance por informar",
+                "Resultados por informar",
+                "Ante el Consejo Asesor",
+                "Misión comercial conjunta"
+            })
+    void aProjectPassesItsNextGate(String name) {
+        JsonNode project = project(name);
+        int decisions = decisions(project);
+
+        people.work(
+                project.path("initiative").asString(),
+                it -> it.path("project").path("id").equals(project.path("id")),
+                () -> decisions(project) > decisions);
+    }
+
+    private String milestone(String initiative, String phase) {
+        return client.get("director", "/api/initiatives/" + initiative)
+                .must(200)
+                .body()
+                .path("milestones")
+                .valueStream()
+                .filter(it -> it.path("phase").asString().equals(phase))
+                .map(it -> it.path("status").asString())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    JsonNode project(String name) {
+        return client.get("auditor", "/api/projects?limit=100")
+                .must(200)
+                .body()
+                .path("items")
+                .valueStream()
+                .filter(it -> it.path("name").asString().startsWith(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    int decisions(JsonNode project) {
+        return client.get("director", "/api/projects/" + project.path("id").asString())
+                .must(200)
+                .body()
+                .path("decisions")
+                .size();
+    }
+
+    private HttpResponse<String> read(String path, String session) {
+        try {
+            return browser.send(
+                    HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                            .header("Accept", "text/html, */*")
+                            .header("Cookie", "SESSION=" + session)
+                            .build(),
+                    BodyHandlers.ofString());
+        } catch (IOException e) {
+            throw new java.io.UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
+}

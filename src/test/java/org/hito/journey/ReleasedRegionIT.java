@@ -1,0 +1,140 @@
+package org.hito.journey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.camunda.bpm.engine.RepositoryService;
+import java.nio.file.Files;
+import java.io.InputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Base64;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.camunda.bpm.engine.ManagementService;
+import org.camunda.bpm.engine.RuntimeService;
+import org.hito.platform.MovableClock;
+import org.hito.proof.UnpackedProof;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.context.ActiveProfiles;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A chamber that copied all models and forms of 18e81ffd into its regional folder upgrades, and works with those copies. */
+@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "hito.models-dir=" + ReleasedRegionIT.REGION)
+@ActiveProfiles("demo")
+@Import(StandingClock.class)
+class ReleasedRegionIT {
+
+    static final String REGION = "src/test/resources/released/18e81ffd/region";
+
+    @LocalServerPort
+    int port;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    MovableClock clock;
+
+    @Autowired
+    RepositoryService repository;
+
+    private ApiClient client;
+    private Player player;
+    private ReleasedWork people;
+
+    @DynamicPropertySource
+    static void open(DynamicPropertyRegistry settings) throws IOException, SQLException {
+        ReleasedFolder.of(FormatTenIT.COMMIT).open(settings, FormatTenIT.WRITTEN);
+    }
+
+    @BeforeEach
+    void connect() {
+        clock.moveTo(Instant.parse(FormatTenIT.WRITTEN));
+        client = new ApiClient(port, as);
+        player = new Player(client, clock);
+        people = new ReleasedWork(client, player);
+    }
+
+    @Test
+    void theFolderIsWhatRuns() throws IOException {
+        String deployment = repository
+                .createProcessDefinitionQuery()
+                .processDefinitionKey("initiative-lifecycle")
+                .latestVersion()
+                .singleResult()
+                .getDeploymentId();
+
+        try (InputStream list = repository.getResourceAsStream(deployment, "region.txt")) {
+            assertThat(new String(list.readAllBytes(), StandardCharsets.UTF_8).lines())
+                    .hasSize(153)
+                    .allSatisfy(file -> assertThat(repository.getResourceAsStream(deployment, file))
+                            .as(file)
+                            .hasBinaryContent(Files.readAllBytes(Path.of(REGION, file))));
+        }
+    }
+
+    @Test
+    void aNewInitiativeIsLaunchedAndClosesItsFirstYear() {
+        String id = player.register("Con modelos regionales");
+
+        people.work(id, task -> true, () -> status("/api/initiatives/" + id).equals("OPERATING"));
+        people.work(id, task -> !task.path("project").isObject(), () -> people.years(id).size() == 2);
+
+        assertThat(people.years(id))
+                .extracting(year -> year.path("status").asString())
+                .containsExactly("PLANNING", "CLOSED");
+        people.theTrailIsWhole();
+    }
+
+    @Test
+    void aNewProjectPassesAllGates() {
+        String initiative = people.initiative("Textil");
+        String project = player.propose("director", initiative, Map.of());
+        String path = "/api/projects/" + project;
+
+        people.work(initiative, task -> task.at("/project/id").asString("").equals(project), () -> status(path).equals("CLOSED"));
+
+        assertThat(client.get("director", path).must(200).body().path("decisions"))
+                .extracting(decision -> decision.path("gate").asString())
+                .containsExactlyInAnyOrder("G0", "G1", "G2", "G3", "G4");
+    }
+
+    private String status(String path) {
+        return client.get("director", path).must(200).body().path("status").asString();
+    }
+}
