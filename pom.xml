@@ -51,6 +51,8 @@
     <spotless.version>2.46.1</spotless.version>
     <palantir-java-format.version>2.74.0</palantir-java-format.version>
     <keycloak.version>26.4.0</keycloak.version>
+    <!-- Test JVMs are short-lived: C1 only, no bytecode verification, and a heap that is large from the start -->
+    <argLine>-Xms1g -Xmx2g -Xmn256m -XX:MetaspaceSize=600m -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
     <skipTests>false</skipTests>
     <skip.npm>false</skip.npm>
     <node.executable>node</node.executable>
@@ -289,12 +291,25 @@
       <artifactId>playwright</artifactId>
       <version>${playwright.version}</version>
       <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <!-- 204 MB that spring-boot:run and mvn test would download; Failsafe adds it to its own class path -->
+          <groupId>com.microsoft.playwright</groupId>
+          <artifactId>driver-bundle</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>playwright</artifactId>
       <version>4.10.2</version>
       <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>com.microsoft.playwright</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.icegreen</groupId>
@@ -365,6 +380,15 @@
         <directory>${project.build.directory}/frontend</directory>
       </resource>
     </resources>
+    <testResources>
+      <testResource>
+        <directory>src/test/resources</directory>
+        <excludes>
+          <!-- read in place -->
+          <exclude>released/**</exclude>
+        </excludes>
+      </testResource>
+    </testResources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -401,9 +425,67 @@
         </configuration>
       </plugin>
       <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Maven cannot activate a profile by goal, so the requested goals are passed to the next step as a property -->
+            <id>requested-goals</id>
+            <phase>validate</phase>
+            <goals>
+              <goal>regex-property</goal>
+            </goals>
+            <configuration>
+              <name>hito.goals</name>
+              <value>goals ${session.goals}</value>
+              <regex>^goals \[(.*)]$</regex>
+              <replacement>$1</replacement>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
+          <execution>
+            <!-- Decides how much is compiled and checked; CONTRIBUTING.md has the table. A profile may set these properties first. -->
+            <id>build-mode</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <condition property="hito.checked" else="false">
+                  <matches string="${hito.goals}" pattern="\b(verify|install|deploy)\b"/>
+                </condition>
+                <condition property="hito.unchecked" else="false">
+                  <isfalse value="${hito.checked}"/>
+                </condition>
+                <condition property="hito.rebuild" else="false">
+                  <matches string="${hito.goals}" pattern="\b(package|verify|install|deploy)\b"/>
+                </condition>
+                <condition property="hito.skipUncheckedTests" else="false">
+                  <or>
+                    <istrue value="${hito.checked}"/>
+                    <istrue value="${maven.test.skip}"/>
+                    <matches string="${hito.goals}" pattern="^(clean, )?\S*spring-boot\S*:run$"/>
+                  </or>
+                </condition>
+                <fail message="The linter of mvn verify (Error Prone) does not run on JDK 27 or newer. Set JAVA_HOME to JDK 17 or 25; mvn spring-boot:run, test and package do not use it.">
+                  <condition>
+                    <and>
+                      <istrue value="${hito.checked}"/>
+                      <javaversion atleast="27"/>
+                    </and>
+                  </condition>
+                </fail>
+                <ant antfile="src/build/stale-classes.xml"/>
+              </target>
+            </configuration>
+          </execution>
           <execution>
             <id>frontend</id>
             <phase>generate-resources</phase>
@@ -475,9 +557,9 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- a real provider for KeycloakTest, laid down once -->
+            <!-- a real identity provider for KeycloakIT -->
             <id>keycloak</id>
-            <phase>process-test-classes</phase>
+            <phase>pre-integration-test</phase>
             <goals>
               <goal>unpack</goal>
             </goals>
@@ -502,38 +584,69 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <showWarnings>true</showWarnings>
-          <compilerArgs>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-          </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
+          <!-- Despite its name, false compiles changed and missing classes only; true recompiles everything after any change -->
+          <useIncrementalCompilation>false</useIncrementalCompilation>
         </configuration>
         <executions>
           <execution>
             <id>default-compile</id>
             <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>
-              </compilerArgs>
+              <skipMain>${hito.checked}</skipMain>
+              <proc>none</proc>
             </configuration>
           </execution>
           <execution>
             <id>default-testCompile</id>
             <configuration>
-              <compilerArgs combine.children="append">
+              <skip>${hito.skipUncheckedTests}</skip>
+              <proc>none</proc>
+            </configuration>
+          </execution>
+          <execution>
+            <id>checked-compile</id>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <skipMain>${hito.unchecked}</skipMain>
+              <compilerArgs>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </execution>
+          <execution>
+            <id>checked-testCompile</id>
+            <goals>
+              <goal>testCompile</goal>
+            </goals>
+            <configuration>
+              <skip>${hito.unchecked}</skip>
+              <compilerArgs>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-Xplugin:ErrorProne -XepDisableAllWarnings</arg>
               </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+              </annotationProcessorPaths>
             </configuration>
           </execution>
         </executions>
@@ -557,6 +670,9 @@
             <goals>
               <goal>check</goal>
             </goals>
+            <configuration>
+              <skip>${hito.unchecked}</skip>
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -564,13 +680,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- the first compiler alone: so much code runs so seldom that the second costs more than it brings; classes are not verified
-               again, which takes an eighth of loading them; memory does not grow step by step, each of which looks through all of it -->
-          <argLine>-Xms1g -Xmx2g -Xmn256m -XX:MetaspaceSize=600m -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
           <systemPropertyVariables>
-            <!-- an application takes some 80 MB; those not asked for any more go before memory runs short -->
-            <spring.test.context.cache.maxSize>10</spring.test.context.cache.maxSize>
-            <!-- the processes of one build share the demonstration that one of them has played -->
+            <!-- all test JVMs of one build share the demonstration that the first of them plays -->
             <hito.test.build>${maven.build.timestamp}</hito.test.build>
           </systemPropertyVariables>
           <runOrder>alphabetical</runOrder>
@@ -580,6 +691,28 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <additionalClasspathDependencies>
+            <dependency>
+              <groupId>com.microsoft.playwright</groupId>
+              <artifactId>driver-bundle</artifactId>
+              <version>${playwright.version}</version>
+              <exclusions>
+                <exclusion>
+                  <groupId>*</groupId>
+                  <artifactId>*</artifactId>
+                </exclusion>
+              </exclusions>
+            </dependency>
+          </additionalClasspathDependencies>
+          <systemPropertyVariables>
+            <!-- a context takes about 80 MB, and many of these tests have one of their own -->
+            <spring.test.context.cache.maxSize>10</spring.test.context.cache.maxSize>
+            <hito.test.build>${maven.build.timestamp}</hito.test.build>
+          </systemPropertyVariables>
+          <runOrder>alphabetical</runOrder>
+          <forkedProcessExitTimeoutInSeconds>120</forkedProcessExitTimeoutInSeconds>
+        </configuration>
         <executions>
           <execution>
             <goals>
@@ -614,9 +747,9 @@
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
               <execution>
-                <!-- a server of before, whose data a test brings to the one that comes along -->
+                <!-- the previous major version, whose data OlderServerIT upgrades -->
                 <id>older-server</id>
-                <phase>generate-test-resources</phase>
+                <phase>pre-integration-test</phase>
                 <goals>
                   <goal>copy</goal>
                 </goals>
@@ -735,8 +868,38 @@
       </build>
     </profile>
     <profile>
+      <!-- One integration test, compiled incrementally and without the Java checks: mvn verify -Dit.test=KeycloakIT -->
+      <id>one-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <hito.checked>false</hito.checked>
+        <hito.rebuild>false</hito.rebuild>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skipTests>true</skipTests>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Figures instead of tests: mvn -Pbench verify -->
       <id>bench</id>
+      <properties>
+        <hito.checked>false</hito.checked>
+        <hito.rebuild>true</hito.rebuild>
+        <!-- the measuring client runs with the JVM's defaults -->
+        <argLine/>
+      </properties>
       <dependencies>
         <!-- what Hito is measured beside; nothing of it is on any other class path -->
         <dependency>

@@ -21,11 +21,12 @@ export async function build(target) {
   }
   const out = join(resolve(target), "static", "assets");
   const stamp = join(resolve(target, ".."), "frontend.stamp");
-  const state = fingerprint();
+  install(here, "the parts of the pages");
+  const words = usedWords();
+  const state = fingerprint(words);
   if (existsSync(join(out, "manifest.json")) && existsSync(stamp) && readFileSync(stamp, "utf8") === state) {
     return;
   }
-  install(here, "the parts of the pages");
   rmSync(out, { recursive: true, force: true });
   // Maven only ever adds to its copy of the last build, and names change with every content.
   rmSync(resolve(target, "../classes/static/assets"), { recursive: true, force: true });
@@ -41,7 +42,7 @@ export async function build(target) {
     assets.add(script, await bundleScript(esbuild, join(here, "js", script)));
   }
   for (const sheet of ["app.css", "diagram.css", "public.css"]) {
-    assets.add(sheet, await bundleStyle(esbuild, join(here, "css", sheet), font));
+    assets.add(sheet, await bundleStyle(esbuild, join(here, "css", sheet), font, words));
   }
   assets.finish();
   writeFileSync(stamp, state);
@@ -84,16 +85,24 @@ function install(folder, what) {
   }
 }
 
-/** Names, sizes and times of everything that the result depends on. */
-function fingerprint() {
-  const hash = createHash("sha256");
-  const note = (file) => {
+/** Hashes the frontend's own files and the words that select Tabler's rules, so that most Java changes rebuild nothing. */
+function fingerprint(words) {
+  const tabler = wordsOf(join(here, "node_modules/@tabler/core/dist/css/tabler.css"));
+  const hash = createHash("sha256").update(tabler.filter((word) => words.has(word)).join(" "));
+  for (const file of files(here, "")) {
     const stat = statSync(file);
     hash.update(relative(root, file) + "|" + stat.size + "|" + stat.mtimeMs + "\n");
-  };
-  files(here, "").forEach(note);
-  speakers.forEach(([folder, ending]) => files(folder, ending).forEach(note));
+  }
   return hash.digest("hex");
+}
+
+function wordsOf(file) {
+  return readFileSync(file, "utf8").match(/[\w-]+/g) || [];
+}
+
+/** Every word of the templates, Java classes and scripts; any of them may be a CSS class. */
+function usedWords() {
+  return new Set(speakers.flatMap(([folder, ending]) => files(folder, ending)).flatMap(wordsOf));
 }
 
 function files(folder, ending) {
@@ -126,9 +135,9 @@ async function bundleScript(esbuild, entry) {
 }
 
 /** Our own sheets come whole; of Tabler only what some page speaks of, or it would be most of the first view. */
-async function bundleStyle(esbuild, entry, font) {
+async function bundleStyle(esbuild, entry, font, words) {
   const bundled = await bundleSheet(esbuild, dirname(entry), styleSource(entry));
-  const base = basename(entry) === "app.css" ? await usedOfTabler(esbuild) : "";
+  const base = basename(entry) === "app.css" ? await usedOfTabler(esbuild, words) : "";
   const text = base + bundled.replaceAll("/assets/figtree.woff2", font);
   return (await esbuild.transform(text, { loader: "css", minify: true })).code;
 }
@@ -144,12 +153,11 @@ async function bundleSheet(esbuild, folder, source) {
   return result.outputFiles[0].text;
 }
 
-async function usedOfTabler(esbuild) {
+async function usedOfTabler(esbuild, words) {
   const whole = await bundleSheet(esbuild, here, '@import "@tabler/core/dist/css/tabler.css";');
   const { PurgeCSS } = await import("purgecss");
-  const spoken = speakers.flatMap(([folder, ending]) => files(folder, ending));
   const [purged] = await new PurgeCSS().purge({
-    content: spoken.map((file) => ({ raw: readFileSync(file, "utf8"), extension: extname(file).slice(1) })),
+    content: [{ raw: [...words].join(" "), extension: "txt" }],
     css: [{ raw: whole }],
     defaultExtractor: (text) => text.match(/[\w-]+/g) || [],
     safelist: { standard: ["html", "body", "dialog"], greedy: [/data-bs-theme/] },

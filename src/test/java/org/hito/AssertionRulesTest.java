@@ -62,8 +62,8 @@ class AssertionRulesTest {
     }
 
     private static List<String> unguarded(List<JavaFileObject> sources) throws IOException {
-        JavacTask parser =
-                (JavacTask) ToolProvider.getSystemJavaCompiler().getTask(null, null, null, List.of("-proc:none"), null, sources);
+        JavacTask parser = (JavacTask)
+                ToolProvider.getSystemJavaCompiler().getTask(null, null, null, List.of("-proc:none"), null, sources);
         List<String> found = new ArrayList<>();
         for (CompilationUnitTree file : parser.parse()) {
             file.accept(

@@ -71,7 +71,8 @@ class RoomRulesTest {
 
         assertThat(sources())
                 .extracting(it -> room(SOURCES.relativize(it.getParent())))
-                .isNotEmpty().allSatisfy(room -> {
+                .isNotEmpty()
+                .allSatisfy(room -> {
                     String[] names = room.split("\\.");
                     assertThat(map)
                             .as(room)

@@ -17,7 +17,7 @@ import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whoever adds a column to a table of records compares it with the trail, in {@link SpoiledRecordsTest}, or says here why not; what is left out
+ * Whoever adds a column to a table of records compares it with the trail, in {@link SpoiledRecordsIT}, or says here why not; what is left out
  * of all that people read stands in {@code auditing.md} as well.
  */
 class ComparedColumnsTest {
@@ -137,9 +137,9 @@ class ComparedColumnsTest {
     @Test
     void each_column_of_a_record_is_compared_or_left_out_for_a_reason() throws SQLException {
         Set<String> known = new TreeSet<>();
-        lines(SpoiledRecordsTest.COMPARED)
+        lines(SpoiledRecordsIT.COMPARED)
                 .forEach(it -> add(known, it[0].replace("values of ", ""), List.of(it[2].split(" "))));
-        lines(SpoiledRecordsTest.FILLED)
+        lines(SpoiledRecordsIT.FILLED)
                 .forEach(it -> add(
                         known,
                         it[0],
@@ -155,7 +155,8 @@ class ComparedColumnsTest {
         assertThat(columns).hasSizeGreaterThan(400);
         assertThat(columns)
                 .as("columns that are neither compared nor left out")
-                .isNotEmpty().allMatch(it -> compared.contains(it) || left.contains(it) || left.contains(whole(it)));
+                .isNotEmpty()
+                .allMatch(it -> compared.contains(it) || left.contains(it) || left.contains(whole(it)));
         assertThat(left).as("columns that are compared by now").doesNotContainAnyElementsOf(compared);
         Set<String> there = Stream.concat(columns.stream(), columns.stream().map(ComparedColumnsTest::whole))
                 .collect(Collectors.toSet());

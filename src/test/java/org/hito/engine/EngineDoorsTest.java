@@ -43,7 +43,8 @@ class EngineDoorsTest {
                         .map(ScriptEngineFactory::getLanguageName)
                         .toList();
         assertThat(languages)
-                .isNotEmpty().allMatch(language ->
+                .isNotEmpty()
+                .allMatch(language ->
                         language.toLowerCase(java.util.Locale.ROOT).contains("feel") || language.equals("JSP 2.1 EL"));
     }
 

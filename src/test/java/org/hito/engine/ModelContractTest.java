@@ -1,6 +1,5 @@
 package org.hito.engine;
 
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hito.engine.ModelFile.camunda;
 import static org.hito.engine.ModelFile.in;
@@ -12,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -115,7 +115,8 @@ class ModelContractTest {
     @MethodSource("processes")
     void usesElementsThatRunNoCodeButDelegates(ModelFile model) {
         assertThat(model.content().filter(element -> element != model.root()))
-                .isNotEmpty().allSatisfy(element -> assertThat(element.getLocalName())
+                .isNotEmpty()
+                .allSatisfy(element -> assertThat(element.getLocalName())
                         .as(model.where(element))
                         .matches(name -> ID_TYPES.containsKey(name) || OTHER_ELEMENTS.contains(name)));
         assertThat(model.elements("*")).isNotEmpty().allSatisfy(element -> assertThat(camundaAttributes(element))
@@ -128,7 +129,8 @@ class ModelContractTest {
         assertThat(inAllProcesses("extensionElements"))
                 .flatExtracting(element -> in(element, "*"))
                 .extracting(Element::getLocalName)
-                .isNotEmpty().allMatch(name -> name.equals("in") || name.equals("out"));
+                .isNotEmpty()
+                .allMatch(name -> name.equals("in") || name.equals("out"));
     }
 
     @ParameterizedTest
@@ -140,7 +142,8 @@ class ModelContractTest {
         });
         assertThat(model.flows())
                 .extracting(flow -> flow.getAttribute("id"))
-                .isNotEmpty().allMatch(id -> id.matches("Flow_[A-Z][A-Za-z0-9]+_[A-Z][A-Za-z0-9]+"))
+                .isNotEmpty()
+                .allMatch(id -> id.matches("Flow_[A-Z][A-Za-z0-9]+_[A-Z][A-Za-z0-9]+"))
                 .doesNotHaveDuplicates();
     }
 
@@ -191,7 +194,8 @@ class ModelContractTest {
     void leavesNoNodeWithoutWayInOrOut(ModelFile model) {
         assertThat(model.nodes())
                 .filteredOn(node -> !node.getLocalName().equals("subProcess"))
-                .isNotEmpty().allSatisfy(node -> {
+                .isNotEmpty()
+                .allSatisfy(node -> {
                     String type = node.getLocalName();
                     boolean begins = type.equals("startEvent") || type.equals("boundaryEvent");
                     assertThat(in(node, "incoming")).as(model.where(node)).hasSameSizeAs(arriving(model, node));
@@ -215,13 +219,16 @@ class ModelContractTest {
                     .matches(text -> text.matches("P(\\d+[YMWD])*(T(\\d+[HMS])+)?")
                             || DATES.stream().anyMatch(bean -> text.equals("${" + bean + ".of(execution)}")));
         });
-        assertThat(inAllProcesses("multiInstanceLoopCharacteristics")).isNotEmpty().allSatisfy(rows -> {
-            assertThat(ROWS).contains(camunda(rows, "collection"));
-            assertThat(camunda(rows, "elementVariable")).isNotEmpty();
-            assertThat(text(rows, "completionCondition"))
-                    .satisfiesAnyOf(condition -> assertThat(condition).isEmpty(), condition -> assertThat(COMPLETIONS)
-                            .contains(condition));
-        });
+        assertThat(inAllProcesses("multiInstanceLoopCharacteristics"))
+                .isNotEmpty()
+                .allSatisfy(rows -> {
+                    assertThat(ROWS).contains(camunda(rows, "collection"));
+                    assertThat(camunda(rows, "elementVariable")).isNotEmpty();
+                    assertThat(text(rows, "completionCondition"))
+                            .satisfiesAnyOf(
+                                    condition -> assertThat(condition).isEmpty(),
+                                    condition -> assertThat(COMPLETIONS).contains(condition));
+                });
     }
 
     @Test
@@ -267,9 +274,10 @@ class ModelContractTest {
         assertThat(decision.getAttributeNS(ModelFile.CAMUNDA_DMN, "historyTimeToLive"))
                 .matches("P\\d+D");
         assertThat(model.elements("inputExpression"))
-                .isNotEmpty().allMatch(input -> input.getAttribute("expressionLanguage").equals("feel"));
-        assertThat(model.elements("rule"))
-                .isNotEmpty().allSatisfy(rule -> assertThat(text(rule, "description")).isNotBlank());
+                .isNotEmpty()
+                .allMatch(input -> input.getAttribute("expressionLanguage").equals("feel"));
+        assertThat(model.elements("rule")).isNotEmpty().allSatisfy(rule -> assertThat(text(rule, "description"))
+                .isNotBlank());
         assertThat(model.elements("DMNShape")).isNotEmpty();
     }
 

@@ -55,7 +55,8 @@ class ModelLayoutTest {
             String id = flow.getAttribute("id");
             assertThat(diagram.segments(id))
                     .as(id)
-                    .isNotEmpty().allMatch(line -> line.getX1() == line.getX2() || line.getY1() == line.getY2());
+                    .isNotEmpty()
+                    .allMatch(line -> line.getX1() == line.getX2() || line.getY1() == line.getY2());
             List<Point2D> points = diagram.edges().get(id);
             assertThat(onBorder(diagram, flow.getAttribute("sourceRef"), points.get(0)))
                     .as(id + " start")

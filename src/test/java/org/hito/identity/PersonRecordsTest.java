@@ -103,7 +103,8 @@ class PersonRecordsTest {
         List<UUID> people = List.of(added("Rosa"), added("Luz Elena " + mark), added("Luz Elena " + mark + " Gómez"));
         change(people.get(0), new Change(null, null, Set.of(Role.AUDITOR), null, null));
         people.subList(0, 2).forEach(it -> community.run(admin, () -> erasure.erase(it, Ground.REQUEST)));
-        assertThat(people).isNotEmpty().allSatisfy(it -> assertThat(differences(it)).isEmpty());
+        assertThat(people).isNotEmpty().allSatisfy(it -> assertThat(differences(it))
+                .isEmpty());
         assertThat(roles(people.get(0))).isEmpty();
         assertThat(jdbc.sql("SELECT display_name FROM person WHERE id = ?")
                         .param(people.get(2))

@@ -60,14 +60,16 @@ class CockpitTest extends ProjectJourney {
                                     || uncalled && it.path("decided").isNull());
         });
         assertThat(lines.stream().flatMap(line -> line.path("waitingFor").valueStream()))
-                .isNotEmpty().allSatisfy(it -> assertThat(it.path("who")).as(it.toString()).isNotEmpty());
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(it.path("who")).as(it.toString()).isNotEmpty());
         Set<String> late = new HashSet<>();
         client.get("auditor", "/api/initiatives?late=true&limit=200")
                 .must(200)
                 .body()
                 .path("items")
                 .forEach(it -> late.add(it.path("id").asString()));
-        assertThat(lines).isNotEmpty().allSatisfy(line -> assertThat(line.path("lateBy").asInt() > 0)
+        assertThat(lines).isNotEmpty().allSatisfy(line -> assertThat(
+                        line.path("lateBy").asInt() > 0)
                 .isEqualTo(late.contains(line.path("initiative").path("id").asString())));
     }
 
@@ -127,7 +129,8 @@ class CockpitTest extends ProjectJourney {
         try (PDDocument pdf = Loader.loadPDF(paper)) {
             String text = new PDFTextStripper().getText(pdf);
             assertThat(lines)
-                    .isNotEmpty().allMatch(it -> text.contains(
+                    .isNotEmpty()
+                    .allMatch(it -> text.contains(
                             it.path("initiative").path("name").asString().split(" ")[0]));
             assertThat(pdf.getNumberOfPages()).isBetween(1 + lines.size(), 1 + 2 * lines.size());
         }
@@ -200,7 +203,8 @@ class CockpitTest extends ProjectJourney {
                         .must(200)
                         .body()
                         .path("items"))
-                .isNotEmpty().allSatisfy(it -> assertThat(
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(
                                 LocalDate.parse(it.path("at").asString().substring(0, 10)))
                         .as(it.toString())
                         .isAfter(LocalDate.parse(today()).minusYears(1)));

@@ -1,7 +1,5 @@
 package org.hito.journey;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedClass;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -15,6 +13,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -38,7 +38,8 @@ class ReleasedInterfaceTest {
     void theInterfaceStillHasWhatWasReleased() {
         JsonNode released = read(release.resolve("openapi.json"));
         Path corrections = release.resolve("corrected.json");
-        JsonNode answered = Files.exists(corrections) ? json.readerForUpdating(released).readValue(read(corrections)) : released;
+        JsonNode answered =
+                Files.exists(corrections) ? json.readerForUpdating(released).readValue(read(corrections)) : released;
 
         assertThat(InterfaceBreaks.between(answered, read(DOCUMENT))).isEmpty();
     }
@@ -114,7 +115,8 @@ class ReleasedInterfaceTest {
 
     @Test
     void settingsAreStillRead() {
-        String code = files("src/main/java", ".java").map(this::text).collect(Collectors.joining()) + text(Path.of("src/main/resources/application.yaml"));
+        String code = files("src/main/java", ".java").map(this::text).collect(Collectors.joining())
+                + text(Path.of("src/main/resources/application.yaml"));
 
         assertThat(promised("settings").valueStream().map(JsonNode::asString))
                 .hasSizeGreaterThan(5)
@@ -125,7 +127,9 @@ class ReleasedInterfaceTest {
 
     /** Whether it appears as a placeholder, or as a string that is passed to the environment. */
     private static boolean isNamed(String code, String setting) {
-        return Stream.of("${%s}", "${%s:", "\"%s\"").map(it -> it.formatted(setting)).anyMatch(code::contains);
+        return Stream.of("${%s}", "${%s:", "\"%s\"")
+                .map(it -> it.formatted(setting))
+                .anyMatch(code::contains);
     }
 
     /** Whether a record of settings has it: {@code hito.mail.public-url} is {@code publicUrl} of {@code hito.mail}. */

@@ -2,56 +2,27 @@ package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.camunda.bpm.engine.RepositoryService;
-import java.nio.file.Files;
-import java.io.InputStream;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Base64;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import org.camunda.bpm.engine.ManagementService;
-import org.camunda.bpm.engine.RuntimeService;
+import org.camunda.bpm.engine.RepositoryService;
 import org.hito.platform.MovableClock;
-import org.hito.proof.UnpackedProof;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.annotation.Import;
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** A chamber that copied all models and forms of 18e81ffd into its regional folder upgrades, and works with those copies. */
 @HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "hito.models-dir=" + ReleasedRegionIT.REGION)
@@ -113,7 +84,10 @@ class ReleasedRegionIT {
         String id = player.register("Con modelos regionales");
 
         people.work(id, task -> true, () -> status("/api/initiatives/" + id).equals("OPERATING"));
-        people.work(id, task -> !task.path("project").isObject(), () -> people.years(id).size() == 2);
+        people.work(
+                id,
+                task -> !task.path("project").isObject(),
+                () -> people.years(id).size() == 2);
 
         assertThat(people.years(id))
                 .extracting(year -> year.path("status").asString())
@@ -127,7 +101,8 @@ class ReleasedRegionIT {
         String project = player.propose("director", initiative, Map.of());
         String path = "/api/projects/" + project;
 
-        people.work(initiative, task -> task.at("/project/id").asString("").equals(project), () -> status(path).equals("CLOSED"));
+        people.work(initiative, task -> task.at("/project/id").asString("").equals(project), () -> status(path)
+                .equals("CLOSED"));
 
         assertThat(client.get("director", path).must(200).body().path("decisions"))
                 .extracting(decision -> decision.path("gate").asString())

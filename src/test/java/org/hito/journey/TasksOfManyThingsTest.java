@@ -26,15 +26,15 @@ class TasksOfManyThingsTest extends ProjectJourney {
         propose(Map.of("name", of("Compra de empaques")));
         propose(Map.of("name", of("Compra de fletes")));
 
-        assertThat(EVERYBODY)
-                .isNotEmpty().allSatisfy(person -> assertThat(client.get(person, "/api/tasks?limit=200&initiative=" + initiative)
+        assertThat(EVERYBODY).isNotEmpty().allSatisfy(person -> assertThat(
+                        client.get(person, "/api/tasks?limit=200&initiative=" + initiative)
                                 .must(200)
                                 .body()
                                 .path("items")
                                 .valueStream()
                                 .map(TasksOfManyThingsTest::said)
                                 .toList())
-                        .doesNotHaveDuplicates());
+                .doesNotHaveDuplicates());
         assertThat(page("director", "/initiatives/" + initiative)).contains("Compra de empaques", "Compra de fletes");
     }
 

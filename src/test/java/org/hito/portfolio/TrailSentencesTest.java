@@ -31,8 +31,10 @@ class TrailSentencesTest {
         Set<String> events = events();
 
         assertThat(events).contains("task.submitted", "initiative.held", "council.round-closed");
-        assertThat(events).filteredOn(event -> !texts.containsKey(event)).isNotEmpty().allSatisfy(event -> assertThat(texts)
-                .containsKey("trail." + event));
+        assertThat(events)
+                .filteredOn(event -> !texts.containsKey(event))
+                .isNotEmpty()
+                .allSatisfy(event -> assertThat(texts).containsKey("trail." + event));
     }
 
     /** Texts that look like an event, in classes that write the trail; keys of other texts are none. */

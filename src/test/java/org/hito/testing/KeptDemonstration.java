@@ -1,5 +1,6 @@
 package org.hito.testing;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
@@ -11,6 +12,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.Arrays;
 import org.hito.HitoApplication;
 import org.hito.platform.database.TestServer;
 import org.springframework.util.FileSystemUtils;
@@ -41,7 +43,7 @@ public final class KeptDemonstration {
                         .getCodeSource()
                         .getLocation()))
                 .and(place(KeptDemonstration.class.getResource("")))
-                .and(System.getProperty("java.class.path"))
+                .and(libraries())
                 .and(LocalDate.now(zone).toString());
         if ("true".equals(System.getenv("CI"))) {
             all.and(System.getProperty(
@@ -50,6 +52,15 @@ public final class KeptDemonstration {
         String name =
                 settings.isEmpty() ? "plain" : new MadeOf().and(settings).word().substring(0, 8);
         return new KeptDemonstration(ALL.resolve(name), all.word());
+    }
+
+    /** Without the browser driver, which only Failsafe has: both test levels start from the same demonstration. */
+    private static String libraries() {
+        return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> !entry.isEmpty() && !entry.contains("driver-bundle"))
+                .sorted()
+                .toList()
+                .toString();
     }
 
     private static Path place(URL of) {

@@ -27,14 +27,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.context.annotation.Import;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** An encounter after it was convened: it changes, is called off, and what was recorded of it is put right. */
 @HitoTest
-@Import(CreationScene.class)
 class ChangedEncountersTest extends HonestActs {
 
     ChangedEncountersTest() {

@@ -161,8 +161,8 @@ class MinutesOfSessionTest {
         Minutes minutes = as(council.chair(), id);
         byte[] pdf = paper.of(minutes, "es");
         String read = Paper.text(pdf);
-        assertThat(minutes.spanish().words())
-                .isNotEmpty().allSatisfy(word -> assertThat(Paper.tight(read)).contains(Paper.tight(word)));
+        assertThat(minutes.spanish().words()).isNotEmpty().allSatisfy(word -> assertThat(Paper.tight(read))
+                .contains(Paper.tight(word)));
         assertThat(minutes.status()).isEqualTo(MinutesStatus.SIGNED);
         assertThat(read)
                 .contains("Fecha 12 de marzo de 2027, de 15:04 a 16:07")

@@ -77,8 +77,8 @@ class MinutesTest {
         byte[] pdf = paper.of(minutes, "es");
         String read = Paper.text(pdf);
 
-        assertThat(minutes.spanish().words())
-                .isNotEmpty().allSatisfy(word -> assertThat(Paper.tight(read)).contains(Paper.tight(word)));
+        assertThat(minutes.spanish().words()).isNotEmpty().allSatisfy(word -> assertThat(Paper.tight(read))
+                .contains(Paper.tight(word)));
         assertThat(read)
                 .contains("Acta núm. 1")
                 .contains("12 de marzo de 2027")
@@ -138,8 +138,8 @@ class MinutesTest {
 
         String read = Paper.text(paper.of(minutes, "en"));
 
-        assertThat(minutes.english().words())
-                .isNotEmpty().allSatisfy(word -> assertThat(Paper.tight(read)).contains(Paper.tight(word)));
+        assertThat(minutes.english().words()).isNotEmpty().allSatisfy(word -> assertThat(Paper.tight(read))
+                .contains(Paper.tight(word)));
         assertThat(read).contains("Minutes no. 1").contains("this is their English copy");
         assertThat(minutes.english().parts()).hasSameSizeAs(minutes.spanish().parts());
     }

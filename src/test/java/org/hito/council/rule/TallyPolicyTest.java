@@ -110,7 +110,8 @@ class TallyPolicyTest {
             }
         }
         for (RulePack pack : RulePack.values()) {
-            assertThat(pack.rule().inWords()).isNotEmpty().allSatisfy(reason -> assertThat(reason.in(texts(), Locale.ENGLISH))
+            assertThat(pack.rule().inWords()).isNotEmpty().allSatisfy(reason -> assertThat(
+                            reason.in(texts(), Locale.ENGLISH))
                     .isNotEqualTo(reason.in(texts(), Locale.ROOT)));
         }
     }

@@ -79,7 +79,8 @@ class CorrectionTest {
                         record, "$.items[?(@.event=='task.corrected')].data.data.hypothesis['before','after']"))
                 .hasToString("[{\"before\":\"" + before + "\",\"after\":\"" + RIGHT + "\"}]");
         assertThat(JsonPath.<List<String>>read(record, "$.items[?(@.event=='task.corrected')].summary"))
-                .isNotEmpty().allMatch(it -> it.endsWith(": Se leyó mal"));
+                .isNotEmpty()
+                .allMatch(it -> it.endsWith(": Se leyó mal"));
     }
 
     @Test

@@ -21,9 +21,11 @@ class ReleasedModelsTest {
 
     private static final String FORM = "forms/creation/record-commitments.form";
 
-    private final SortedMap<String, byte[]> released =
-            RegionFolder.read(Path.of("src/test/resources/released/18e81ffd/region")).files();
-    private final SortedMap<String, byte[]> shipped = shipped();
+    private final SortedMap<String, byte[]> released = RegionFolder.read(
+                    Path.of("src/test/resources/released/18e81ffd/region"))
+            .files();
+    private final SortedMap<String, byte[]> shipped =
+            RegionFolder.read(Path.of("target/classes")).files();
 
     @Test
     void theReleasedFolderPassesTodaysCheck() {
@@ -37,7 +39,8 @@ class ReleasedModelsTest {
         released.forEach((file, content) -> {
             if (file.endsWith(".form")) {
                 FormSchema form = FormSchema.read(file, new String(content, UTF_8));
-                fields.put(file, FormCheck.answers(form.fields(), new TreeMap<>()).keySet());
+                fields.put(
+                        file, FormCheck.answers(form.fields(), new TreeMap<>()).keySet());
             }
         });
 
@@ -100,9 +103,5 @@ class ReleasedModelsTest {
 
     private static byte[] replaced(byte[] content, String from, String to) {
         return new String(content, UTF_8).replace(from, to).getBytes(UTF_8);
-    }
-
-    private static SortedMap<String, byte[]> shipped() {
-        return RegionFolder.read(Path.of("target/classes")).files();
     }
 }

@@ -52,7 +52,8 @@ class TimesOfStepsTest {
         assertThat(JsonPath.<List<Integer>>read(after, FIRST + ".cases")).containsExactly(1);
         assertThat(JsonPath.<List<Integer>>read(after, FIRST + ".waiting")).containsExactly(0);
         assertThat(JsonPath.<List<Integer>>read(after, FIRST + ".longestSeconds"))
-                .isNotEmpty().allSatisfy(it -> assertThat(Duration.ofSeconds(it)).isBetween(Duration.ofDays(5), Duration.ofDays(6)));
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(Duration.ofSeconds(it)).isBetween(Duration.ofDays(5), Duration.ofDays(6)));
         String page = read(
                 200,
                 stage.director(),
@@ -72,7 +73,8 @@ class TimesOfStepsTest {
         UUID auditor = scene.person("auditor", "AUDITOR");
         String all = read(200, auditor, "/api/audit/times");
         assertThat(JsonPath.<List<Integer>>read(all, "$.steps[?(@.element == 'CallActivity_Mobilisation')].waiting"))
-                .isNotEmpty().allSatisfy(it -> assertThat(it).isPositive());
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(it).isPositive());
         read(404, auditor, "/api/audit/times?model=no-such-model");
 
         for (String path : List.of("/api/audit/times", "/audit/times", "/audit/times/cases", "/audit/times.csv")) {

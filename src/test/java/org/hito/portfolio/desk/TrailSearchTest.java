@@ -275,7 +275,8 @@ class TrailSearchTest {
         String found = read(200, auditor, SEARCH + typed("<b>") + "&limit=200");
         assertThat(about(found)).contains(person.toString());
         assertThat(JsonPath.<List<Object>>read(found, "$.items[*]"))
-                .isNotEmpty().allMatch(it -> it.toString().contains("<b>"));
+                .isNotEmpty()
+                .allMatch(it -> it.toString().contains("<b>"));
     }
 
     @Test

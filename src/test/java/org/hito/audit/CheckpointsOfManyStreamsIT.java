@@ -1,0 +1,268 @@
+package org.hito.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.hito.audit.TrailVerifier.Flaw;
+import org.hito.audit.TrailVerifier.Problem;
+import org.hito.audit.TrailVerifier.Verdict;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Among many streams most checkpoints list only those that moved. All that is found with few is found with many, and costs no more room. */
+class CheckpointsOfManyStreamsIT extends CheckpointsTest {
+
+    private static final int MANY = 60;
+
+    private final JsonMapper json = JsonMapper.builder().build();
+    private final List<Stream> still = streams(MANY);
+
+    private static List<Stream> streams(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> Stream.initiative(UUID.randomUUID()))
+                .toList();
+    }
+
+    @BeforeEach
+    void many() {
+        trail.record(still);
+        trail.checkpoint();
+    }
+
+    @Test
+    void a_checkpoint_after_one_entry_is_as_small_with_thousands_of_streams_as_with_two() throws IOException {
+        trail.record(stream, "four");
+        long few = Files.size(file(trail.checkpoint().number()));
+        trail.record(streams(2_000));
+        Path thousands = file(trail.checkpoint().number());
+        trail.record(stream, "five");
+        Path next = file(trail.checkpoint().number());
+
+        assertThat(Files.size(next))
+                .as("but for the digits of its time and numbers")
+                .isBetween(few - 16, few + 16)
+                .isLessThan(Files.size(thousands) / 100);
+        assertThat(statement(next).path("heads").propertyNames()).containsExactly(stream.name());
+        assertThat(statement(file(statement(next).path("whole").asLong())).has("whole"))
+                .as("the one that it builds upon lists all")
+                .isFalse();
+        quiet();
+    }
+
+    @Test
+    void all_that_is_written_grows_with_what_happens() throws IOException {
+        long streams = trail.heads().size();
+        long before = listed();
+        int entries = 300;
+        for (int i = 0; i < entries; i++) {
+            trail.record(still.get(i % 7), "more");
+            trail.checkpoint();
+        }
+        assertThat(listed() - before)
+                .as("what was listed, by %d entries in %d streams", entries, streams)
+                .isGreaterThan(entries + streams)
+                .isLessThan(entries * 4L);
+    }
+
+    private long listed() throws IOException {
+        long listed = 0;
+        for (Path file : CheckpointFiles.newestFirst(data.resolve("checkpoints"))) {
+            listed += statement(file).path("heads").size();
+        }
+        return listed;
+    }
+
+    @Test
+    void a_stream_that_has_long_been_still_is_missed_too() {
+        later(10);
+        trail.rewrite(still.get(3), 0, "other");
+        later(10);
+        assertThat(trail.alarms())
+                .extracting(TrailAlarm::stream)
+                .containsExactly(still.get(3).name());
+        trail.start();
+        assertThat(broken()).containsExactly(still.get(3).name());
+    }
+
+    @Test
+    void a_stream_is_signed_again_once_it_is_right_again() {
+        List<Map<String, Object>> before = trail.rows(stream);
+        trail.rewrite(stream, 0, "uno", "dos", "tres");
+        later(3);
+        named(3, Flaw.CHECKPOINT_DIFFERS);
+        trail.putBack(stream, before);
+        assertThat(trail.verdicts()).isNotEmpty().allMatch(Verdict::whole);
+        later(3);
+        trail.rewrite(stream, 0, "uno", "dos", "tres");
+        trail.start();
+        assertThat(broken()).containsExactly(stream.name());
+    }
+
+    @Test
+    void a_file_lost_in_the_middle_is_missed_at_once_and_all_streams_are_listed_again() throws IOException {
+        long lost = trail.checkpoint().number() + 2;
+        later(5);
+        Files.delete(file(lost));
+        long next = trail.checkpoint().number();
+        assertThat(flaws()).containsExactly(Flaw.CHECKPOINTS_LOST);
+        assertThat(statement(file(next)).path("heads")).hasSize(trail.heads().size());
+        assertThat(trail.checkpoint().number()).as("once").isEqualTo(next);
+        trail.start();
+        assertThat(flaws()).containsExactly(Flaw.CHECKPOINTS_LOST);
+    }
+
+    @Test
+    void what_a_lost_file_had_listed_is_still_held_against_the_others() throws IOException {
+        long whole = trail.checkpoint().number();
+        trail.record(stream, "four");
+        trail.checkpoint();
+        later(5);
+        Files.delete(file(whole));
+        trail.rewrite(stream, 3, "quatro");
+        trail.start();
+        assertThat(trail.alarms())
+                .extracting(TrailAlarm::stream, TrailAlarm::flaw)
+                .containsExactlyInAnyOrder(
+                        org.assertj.core.groups.Tuple.tuple(TrailAlarm.CHECKPOINTS, Flaw.CHECKPOINTS_LOST),
+                        org.assertj.core.groups.Tuple.tuple(stream.name(), Flaw.CHECKPOINT_DIFFERS));
+    }
+
+    @Test
+    void files_before_the_last_that_lists_all_are_checked_as_well() throws IOException {
+        long first = trail.checkpoint().number();
+        later(MANY);
+        assertThat(statement(file(trail.checkpoint().number())).path("whole").asLong())
+                .as("what is wrong lies before the last that lists all")
+                .isGreaterThan(first + 3);
+        assertThat(changed()).isEmpty();
+
+        String was = Files.readString(file(first));
+        Files.writeString(file(first), was.replace("\\\"seq\\\":", "\\\"seq\\\":1"));
+        Path kept = file(first).resolveSibling("kept");
+        Files.move(file(first + 2), kept);
+        assertThat(changed()).containsExactlyInAnyOrder(first, first + 2);
+
+        Files.writeString(file(first), was);
+        Files.move(kept, file(first + 2));
+        assertThat(changed()).as("put back").isEmpty();
+    }
+
+    private List<Long> changed() {
+        return trail.verdicts().stream()
+                .filter(it -> it.stream().equals(TrailAlarm.CHECKPOINTS))
+                .flatMap(it -> it.problems().stream())
+                .filter(it -> it.flaw() == Flaw.CHECKPOINT_CHANGED)
+                .map(Problem::seq)
+                .toList();
+    }
+
+    @Test
+    void a_file_changed_in_the_middle_is_named_by_a_check_of_everything_and_by_a_start() throws IOException {
+        long number = trail.checkpoint().number() + 2;
+        Path changed = file(number);
+        later(5);
+        String was = Files.readString(changed);
+        Files.writeString(changed, was.replace("\\\"seq\\\":", "\\\"seq\\\":1"));
+        assertThat(trail.verdicts())
+                .filteredOn(it -> it.stream().equals(TrailAlarm.CHECKPOINTS))
+                .flatMap(Verdict::problems)
+                .containsExactly(new Problem(number, Flaw.CHECKPOINT_CHANGED));
+
+        Path another = file(trail.checkpoint().number() + 2);
+        later(5);
+        Files.writeString(another, Files.readString(another).replace("\\\"seq\\\":", "\\\"seq\\\":1"));
+        trail.start();
+        assertThat(flaws()).containsExactly(Flaw.CHECKPOINT_CHANGED, Flaw.CHECKPOINT_CHANGED);
+        assertThat(broken()).containsExactly(TrailAlarm.CHECKPOINTS);
+
+        Files.writeString(changed, was);
+        assertThat(trail.verdicts())
+                .filteredOn(it -> it.stream().equals(TrailAlarm.CHECKPOINTS))
+                .flatMap(Verdict::problems)
+                .as("the other one is still changed")
+                .extracting(Problem::seq)
+                .doesNotContain(number)
+                .hasSize(1);
+    }
+
+    /** Held against a search that reads every file. */
+    @Test
+    void each_entry_has_the_first_checkpoint_that_saw_it_and_keeps_it() throws IOException {
+        Random random = new Random(17);
+        for (int i = 0; i < 150; i++) {
+            trail.record(still.get(random.nextInt(i % 40 == 0 ? MANY : 6)), "more");
+            if (random.nextInt(3) > 0) {
+                trail.checkpoint();
+            }
+        }
+        trail.checkpoint();
+        Map<Long, JsonNode> all = new TreeMap<>();
+        for (Path file : CheckpointFiles.newestFirst(data.resolve("checkpoints"))) {
+            all.put(CheckpointFiles.number(file), statement(file).path("heads"));
+        }
+        Map<Map<String, Long>, List<Long>> found = new HashMap<>();
+        for (Stream one : still.subList(0, 8)) {
+            long last = trail.heads().get(one.name()).seq();
+            for (long seq : LongStream.rangeClosed(1, last).toArray()) {
+                Map<String, Long> wanted = Map.of(one.name(), seq);
+                found.put(wanted, trail.covering(wanted));
+                assertThat(found.get(wanted))
+                        .as(one.name() + " " + seq)
+                        .containsExactly(all.entrySet().stream()
+                                .filter(it -> saw(it.getValue(), one.name(), seq))
+                                .findFirst()
+                                .orElseThrow()
+                                .getKey());
+            }
+            Map<String, Long> both = Map.of(one.name(), last, stream.name(), 3L);
+            found.put(both, trail.covering(both));
+            assertThat(found.get(both)).hasSizeBetween(1, 2).allMatch(all::containsKey);
+            both.forEach((name, seq) -> assertThat(found.get(both)).anyMatch(it -> saw(all.get(it), name, seq)));
+        }
+        later(30);
+        found.forEach((wanted, numbers) -> assertThat(trail.covering(wanted)).isEqualTo(numbers));
+
+        Map<String, Long> everything = trail.heads().entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().seq()));
+        List<Long> since = trail.covering(everything);
+        assertThat(since).doesNotHaveDuplicates().hasSizeLessThan(MANY);
+        for (Map.Entry<String, Long> one : everything.entrySet()) {
+            assertThat(since).anyMatch(it -> sawNow(it, one.getKey(), one.getValue()));
+        }
+    }
+
+    private static boolean saw(JsonNode heads, String stream, long seq) {
+        return heads.path(stream).path("seq").asLong(0) >= seq;
+    }
+
+    private boolean sawNow(long number, String stream, long seq) {
+        return saw(statement(file(number)).path("heads"), stream, seq);
+    }
+
+    private void later(int checkpoints) {
+        for (int i = 0; i < checkpoints; i++) {
+            trail.record(other, "more");
+            assertThat(statement(file(trail.checkpoint().number()))
+                            .path("heads")
+                            .size())
+                    .isPositive();
+        }
+    }
+
+    private JsonNode statement(Path file) {
+        return json.readTree(json.readTree(file.toFile()).path("statement").asString());
+    }
+}

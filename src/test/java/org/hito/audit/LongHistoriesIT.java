@@ -1,0 +1,120 @@
+package org.hito.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.audit.TrailedRecords.Row;
+import org.hito.audit.word.EntryWords;
+import org.hito.testing.HitoTest;
+import org.hito.testing.TestPostgres;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.context.ActiveProfiles;
+import org.springframework.transaction.PlatformTransactionManager;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A page reads of a long history only what names its records, and tells the same as if it had read all of it. */
+@HitoTest
+@ActiveProfiles("demo")
+class LongHistoriesIT {
+
+    private static final int PAGES_OF_KIND = 2;
+
+    @Autowired
+    ObjectProvider<TrailedRecords> records;
+
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @Autowired
+    JsonMapper json;
+
+    @Autowired
+    PlatformTransactionManager transactions;
+
+    @Autowired
+    EntryWords words;
+
+    @Value("${spring.datasource.url}")
+    String url;
+
+    private RecordCheck narrow;
+    private UUID firm;
+    private String page;
+
+    @BeforeEach
+    void everyHistoryIsLong() {
+        words.takeUp();
+        narrow = new RecordCheck(records, jdbc, json, transactions, 0);
+        firm = jdbc.queryForObject(
+                """
+                SELECT o.id FROM organisation o WHERE o.merged_into IS NULL AND (SELECT count(*) FROM audit_word w
+                  WHERE w.stream = 'system' AND w.event LIKE 'actor.organisation-%' AND w.about @> ARRAY[o.id::text]) > 1 ORDER BY o.name LIMIT 1
+                """,
+                UUID.class);
+        page = "/actors/" + firm;
+    }
+
+    @Test
+    void pages_of_every_kind_tell_the_same() {
+        RecordCheck whole = new RecordCheck(records, jdbc, json, transactions, Integer.MAX_VALUE);
+        List<String> pages = records.stream()
+                .flatMap(it -> it.kinds().stream())
+                .flatMap(kind -> kind.rows().all().stream()
+                        .map(Row::path)
+                        .filter(Objects::nonNull)
+                        .distinct()
+                        .limit(PAGES_OF_KIND))
+                .distinct()
+                .toList();
+
+        assertThat(pages)
+                .hasSizeGreaterThan(20)
+                .allSatisfy(it -> assertThat(narrow.on(it)).as(it).isEqualTo(whole.on(it)));
+    }
+
+    @Test
+    void a_changed_record_is_found_and_cleared_once_it_is_put_back() throws SQLException {
+        asOwner("UPDATE organisation SET name = name || '!' WHERE id = '%s'");
+        try {
+            assertThat(narrow.on(page)).extracting(Difference::field).containsExactly("name");
+        } finally {
+            asOwner("UPDATE organisation SET name = rtrim(name, '!') WHERE id = '%s'");
+        }
+        assertThat(narrow.on(page)).isEmpty();
+        assertThat(narrow.last()).isEmpty();
+    }
+
+    @Test
+    void entries_that_the_search_has_not_taken_up_are_read() throws SQLException {
+        asOwner(
+                """
+                WITH gone AS (DELETE FROM audit_word WHERE stream = 'system' AND seq >= (SELECT max(seq) FROM audit_word
+                  WHERE stream = 'system' AND event LIKE 'actor.organisation-%%' AND about @> ARRAY['%s']) RETURNING seq)
+                UPDATE audit_word_until SET seq = (SELECT min(seq) - 1 FROM gone) WHERE stream = 'system'
+                """);
+        try {
+            assertThat(narrow.on(page)).isEmpty();
+        } finally {
+            words.takeUp();
+        }
+    }
+
+    /** @param change with a place for the id of the firm */
+    private void asOwner(String change) throws SQLException {
+        try (Connection connection = TestPostgres.asSuperuser(url);
+                Statement statement = connection.createStatement()) {
+            statement.execute("SET session_replication_role = replica");
+            statement.execute(change.formatted(firm));
+        }
+    }
+}

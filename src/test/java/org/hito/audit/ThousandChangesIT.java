@@ -1,0 +1,230 @@
+package org.hito.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.hito.audit.TrailVerifier.Verdict;
+import org.hito.audit.commit.KeptKey;
+import org.hito.platform.Actor;
+import org.hito.proof.UnpackedProof;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.hito.testing.TestPostgres;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.test.context.ActiveProfiles;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.FileSystemUtils;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Whatever the database's owner changes in a whole community is found and named. Many changes are made at once in a transaction that is
+ * rolled back, so that all of them are looked for by few checks.
+ */
+@HitoTest(properties = "hito.test.alone=thousand")
+@ActiveProfiles("demo")
+class ThousandChangesIT {
+
+    private static final int IN_THE_TRAIL = 960;
+    private static final int OFFLINE = 40;
+
+    @Autowired
+    List<TrailedRecords> kept;
+
+    @Autowired
+    RecordCheck records;
+
+    @Autowired
+    Checkpoints signed;
+
+    @Autowired
+    DataSource database;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    JsonMapper json;
+
+    @Autowired
+    Clock clock;
+
+    @Value("${spring.datasource.url}")
+    String url;
+
+    @Value("${hito.data-dir}")
+    Path data;
+
+    @TempDir
+    Path folder;
+
+    private final Random random = new Random(17);
+
+    private interface Work {
+        void with(TransactionTemplate transaction, JdbcTemplate owner) throws Exception;
+    }
+
+    /** Nothing of it stays. No trigger and no reference hinders the owner, who could take them away. */
+    private void undone(Work work) throws Exception {
+        try (Connection connection = TestPostgres.asSuperuser(url)) {
+            SingleConnectionDataSource source = new SingleConnectionDataSource(connection, true);
+            TransactionTemplate transaction = new TransactionTemplate(new DataSourceTransactionManager(source));
+            transaction.execute(status -> {
+                status.setRollbackOnly();
+                TransactionSynchronizationManager.bindResource(database, new ConnectionHolder(connection));
+                try {
+                    JdbcTemplate owner = new JdbcTemplate(source);
+                    owner.execute("SET LOCAL session_replication_role = replica");
+                    work.with(transaction, owner);
+                } catch (Exception e) {
+                    throw new IllegalStateException(e);
+                } finally {
+                    TransactionSynchronizationManager.unbindResource(database);
+                }
+                return true;
+            });
+        }
+    }
+
+    /** Another look at the same checkpoints, whose files are thrown away with what was changed. */
+    private final class Look {
+
+        private final JdbcTemplate owner;
+        private final KeptKey key;
+        private final Checkpoints checkpoints;
+        private final Stream stream = Stream.body(UUID.randomUUID());
+
+        Look(TransactionTemplate transaction, JdbcTemplate owner, Path to) throws IOException {
+            FileSystemUtils.copyRecursively(data.resolve("checkpoints"), to.resolve("checkpoints"));
+            this.owner = owner;
+            this.key = new KeptKey(to);
+            this.checkpoints = new Checkpoints(to, new HeadLog(to), owner, transaction, json, clock);
+        }
+
+        List<Verdict> verify() {
+            return new TrailVerifier(owner, json, checkpoints, clock).verifyAll();
+        }
+
+        void tenCheckpoints() {
+            for (int i = 0; i < 10; i++) {
+                new ChainWriter(owner, key)
+                        .append(List.of(new ChainedTrail.Pending(
+                                TrailEntry.of(stream, "test.later"), Actor.PROCESS, clock.instant())));
+                checkpoints.make();
+            }
+        }
+    }
+
+    @Test
+    void what_nobody_changed_is_quiet() throws Exception {
+        signed.make();
+        undone((transaction, owner) -> {
+            Look look = new Look(transaction, owner, folder);
+            assertThat(look.verify()).isNotEmpty().allMatch(Verdict::whole);
+            look.tenCheckpoints();
+            assertThat(look.verify()).isNotEmpty().allMatch(Verdict::whole);
+            assertThat(look.checkpoints.alarms()).isEmpty();
+            assertThat(records.differences(it -> true)).isEmpty();
+        });
+    }
+
+    @Test
+    void changes_of_the_trail_are_named_also_ten_checkpoints_later() throws Exception {
+        signed.make();
+        List<String> unnamed = new ArrayList<>();
+        int[] count = {0, 0};
+        while (count[0] < IN_THE_TRAIL) {
+            undone((transaction, owner) -> {
+                List<SpoiledTrail.Change> changes = new SpoiledTrail(owner, random).change();
+                Look look = new Look(transaction, owner, folder.resolve("" + count[1]++));
+                for (String when : List.of("at once", "later")) {
+                    List<Verdict> found = look.verify();
+                    changes.stream().filter(it -> !it.named(found)).forEach(it -> unnamed.add(when + " " + it));
+                    assertThat(found.stream().filter(it -> !it.whole()).map(Verdict::stream))
+                            .isSubsetOf(changes.stream()
+                                    .map(SpoiledTrail.Change::stream)
+                                    .toList());
+                    look.tenCheckpoints();
+                }
+                count[0] += changes.size();
+            });
+        }
+        assertThat(unnamed).isEmpty();
+    }
+
+    /** The program names the first thing that is wrong, so one at a time is changed. */
+    @Test
+    void changes_of_a_proof_are_named_without_this_server() throws Exception {
+        UUID round = new JdbcTemplate(database)
+                .queryForObject(
+                        "SELECT id FROM council_round WHERE outcome = 'APPROVED' ORDER BY id LIMIT 1", UUID.class);
+        byte[] zip = mvc.perform(get("/api/rounds/" + round + "/proof.zip").with(as.person("auditor")))
+                .andReturn()
+                .getResponse()
+                .getContentAsByteArray();
+        UnpackedProof proof = UnpackedProof.of(zip, folder.resolve("proof"));
+        Path program = proof.compile(folder.resolve("program"));
+        assertThat(proof.verifyBy(program).exit()).isZero();
+        List<String> files =
+                proof.files().stream().filter(it -> !it.equals("Verify.java")).toList();
+        for (int i = 0; i < OFFLINE; i++) {
+            String name = files.get(random.nextInt(files.size()));
+            Path file = proof.folder().resolve(name);
+            byte[] before = Files.readAllBytes(file);
+            String how = spoil(file, before);
+            UnpackedProof.Verdict verdict = proof.verifyBy(program);
+            assertThat(verdict.exit()).as(how + " " + name).isOne();
+            assertThat(verdict.says()).as(how).contains("MAL / WRONG").contains(name);
+            Files.write(file, before);
+        }
+        assertThat(proof.verifyBy(program).exit()).isZero();
+    }
+
+    private String spoil(Path file, byte[] content) throws IOException {
+        int at = random.nextInt(content.length);
+        String text = new String(content, StandardCharsets.ISO_8859_1);
+        List<String> lines = new ArrayList<>(List.of(text.split("(?<=\n)")));
+        int line = random.nextInt(lines.size());
+        int other = random.nextInt(lines.size());
+        switch (random.nextInt(4)) {
+            case 0 -> {
+                Files.delete(file);
+                return "deleted";
+            }
+            case 1 -> lines.add(line, lines.get(other));
+            case 2 -> Collections.swap(lines, line, other);
+            default -> lines.set(0, "");
+        }
+        byte[] changed = String.join("", lines).getBytes(StandardCharsets.ISO_8859_1);
+        if (lines.get(0).isEmpty() || Arrays.equals(changed, content)) {
+            changed = content.clone();
+            changed[at] ^= (byte) (1 << random.nextInt(7));
+        }
+        Files.write(file, changed);
+        return "changed";
+    }
+}

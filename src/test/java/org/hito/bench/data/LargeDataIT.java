@@ -1,0 +1,75 @@
+package org.hito.bench.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import org.hito.audit.Checkpoints;
+import org.hito.audit.RecordCheck;
+import org.hito.audit.TrailVerifier;
+import org.hito.audit.TrailVerifier.Verdict;
+import org.hito.testing.HitoTest;
+import org.hito.testing.TestPostgres;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.core.env.Environment;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.context.ActiveProfiles;
+
+/** A demonstration that has grown is as whole as the one that was played. */
+@HitoTest(properties = "hito.test.alone=large")
+@ActiveProfiles("demo")
+class LargeDataIT {
+
+    private static final int TIMES = 3;
+
+    @Autowired
+    Environment environment;
+
+    @Value("${hito.data-dir}")
+    Path data;
+
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @Autowired
+    RecordCheck records;
+
+    @Autowired
+    TrailVerifier verifier;
+
+    @Autowired
+    Checkpoints checkpoints;
+
+    @Test
+    void allThatHangsOnInitiativesIsThereAsManyTimesAndNothingElse() throws Exception {
+        checkpoints.make();
+        int initiatives = count("initiative");
+        int projects = count("project");
+        int firms = count("organisation");
+        int tasks = count("act_ru_task");
+        int people = count("person");
+        int bodies = count("council_body");
+
+        try (Connection superuser =
+                TestPostgres.asSuperuser(environment.getRequiredProperty("spring.datasource.url"))) {
+            LargeData.grow(superuser, TIMES, data);
+        }
+
+        assertThat(count("initiative")).isEqualTo(TIMES * initiatives);
+        assertThat(count("project")).isEqualTo(TIMES * projects);
+        assertThat(count("organisation")).isEqualTo(TIMES * firms);
+        assertThat(count("act_ru_task")).isEqualTo(TIMES * tasks);
+        assertThat(count("person")).isEqualTo(people);
+        assertThat(count("council_body")).isEqualTo(bodies);
+        assertThat(records.compare()).isEmpty();
+        assertThat(verifier.verifyAll()).isNotEmpty().allMatch(Verdict::whole);
+        checkpoints.make();
+        assertThat(checkpoints.alarms()).isEmpty();
+    }
+
+    private int count(String table) {
+        return jdbc.queryForObject("SELECT count(*) FROM " + table, Integer.class);
+    }
+}

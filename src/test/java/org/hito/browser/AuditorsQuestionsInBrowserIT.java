@@ -1,0 +1,271 @@
+package org.hito.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Locator.GetByRoleOptions;
+import com.microsoft.playwright.assertions.LocatorAssertions.IsVisibleOptions;
+import com.microsoft.playwright.options.AriaRole;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.hito.browser.Visitor.Screen;
+import org.hito.journey.ApiClient;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Sha256;
+import org.hito.proof.UnpackedProof;
+import org.hito.testing.As;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What auditors ask is answered in at most three clicks from their start page. Typing is none, pressing what sends it is one. */
+@BrowserTest
+@TestInstance(Lifecycle.PER_CLASS)
+class AuditorsQuestionsInBrowserIT {
+
+    private static final int MOST = 3;
+    private static final double PATIENCE = 120_000;
+    private static final String DECISION = "M3, iniciativa formalizada: Textil/Confección, Diseño y Moda";
+
+    @LocalServerPort
+    int port;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    CommunityCalendar calendar;
+
+    private Visitor auditor;
+    private int clicks;
+
+    @BeforeAll
+    void signIn() {
+        auditor = Visitor.withSession(port, Screen.DESK, as.session("auditor"));
+    }
+
+    @AfterAll
+    void leave() {
+        auditor.close();
+    }
+
+    @BeforeEach
+    void fromTheStartPage() {
+        auditor.open("/");
+        clicks = 0;
+    }
+
+    @Test
+    void whoApprovedWithWhichVotesAndPapers() {
+        follow("Quién aprobó, con qué votos y papeles");
+        follow(DECISION);
+        assertThat(auditor.text()).contains("Aprobado con condiciones", "Con qué papeles se decidió", "Expediente");
+        follow("Leer la votación completa");
+        assertThat(auditor.text()).contains("Beatriz Ochoa Salazar", "Aprobar");
+    }
+
+    @Test
+    void whatTheDossierHeldAndWhetherItIsTheSame() {
+        follow("Quién aprobó, con qué votos y papeles");
+        follow(DECISION);
+        follow("Expediente");
+        assertThat(auditor.text()).contains("Recalculada: igual");
+    }
+
+    @Test
+    void whoWasRefusedWhatInAMonth() {
+        follow("A quién se le negó algo este mes");
+        type("Desde", calendar.today().minusMonths(1).toString());
+        send("Filtrar");
+        assertThat(auditor.text())
+                .contains("A Juliana Tobón Prieto se le negó lo que pidió en «Servicios prestados»", "192.0.2.10");
+    }
+
+    @Test
+    void whoHadWhichRolesAndSeatsOnADay() {
+        follow("Papeles y puestos en un día");
+        type("Como estaba el", calendar.today().minusDays(40).toString());
+        send("Buscar");
+        assertThat(auditor.text()).contains("Así estaba el");
+        assertThat(line("Catalina Arango Mesa")).contains("Dirección", "Abierto");
+        assertThat(line("Álvaro Restrepo Luján")).contains("Consejo Promotor", "Presidencia", "Abierto");
+    }
+
+    @Test
+    void howTheRecordStoodOnADay() {
+        type(
+                "Cómo estaba una iniciativa en un día",
+                calendar.today().minusDays(200).toString());
+        send("Ver");
+        assertThat(auditor.text()).contains("Esta página muestra lo de hoy");
+        follow("Textil/Confección, Diseño y Moda");
+        assertThat(auditor.text()).contains("Así estaba el").doesNotContain(DECISION);
+        follow("Volver a hoy");
+        assertThat(auditor.text()).contains(DECISION);
+    }
+
+    @Test
+    void whetherADecisionIsTrueWithoutTheServer(@TempDir Path folder) throws Exception {
+        follow("Llevar la prueba de " + DECISION);
+        byte[] zip = proof();
+        UnpackedProof.Verdict verdict = UnpackedProof.of(zip, folder).verify();
+        assertThat(verdict.exit()).as(verdict.says()).isZero();
+    }
+
+    @Test
+    void everythingForAnOutsiderInOneFile(@TempDir Path folder) throws Exception {
+        follow("Todo en un archivo que se comprueba sin Hito");
+        UnpackedProof.of(proof(), folder);
+        assertThat(Files.readString(folder.resolve("index.html")))
+                .contains("Textil/Confección, Diseño y Moda", "Energía Eléctrica");
+    }
+
+    @Test
+    void whatHappenedAsAnEventLog() {
+        JsonNode log =
+                JsonMapper.shared().readTree(new String(take("Registro de eventos (OCEL)"), StandardCharsets.UTF_8));
+        assertThat(log.path("events").size()).isGreaterThan(100);
+        assertThat(log.path("objects").size()).isGreaterThan(100);
+    }
+
+    @Test
+    void howLongStepsTookAndWhatWaits() {
+        follow("Cuánto tardó cada paso y qué espera");
+        assertThat(auditor.text()).contains("Donde más");
+        assertThat(auditor.page.locator("table tbody tr").count()).isPositive();
+    }
+
+    @Test
+    void whoPreparedAndAlsoDecided() {
+        follow("Quién preparó y también decidió");
+        assertThat(auditor.text()).contains("Preparó y también decidió", "Catalina Arango Mesa revisó el proyecto");
+    }
+
+    @Test
+    void whichVersionWasInForceAndWhatItChanged() {
+        follow("Qué cambió en formularios y diagramas");
+        follow("Aprobación por el consejo");
+        assertThat(auditor.text())
+                .contains("El diagrama de la versión 1", "así desde el", "Antes no había otra con que compararla");
+    }
+
+    @Test
+    void whereTheMoneyOfAProjectWentDownToItsReceipts() {
+        follow("El dinero de un proyecto y sus soportes");
+        follow("Laboratorio compartido de ensayos de alta tensión");
+        assertThat(auditor.text()).contains("Banco de pruebas de media tensión", "Instrumentos del Norte");
+        assertThat(take("Factura del banco de pruebas.pdf")).startsWith("%PDF".getBytes(StandardCharsets.US_ASCII));
+    }
+
+    @Test
+    void aSampleOfDecisionsThatIsTheSameEachTime() {
+        String first = sample();
+        fromTheStartPage();
+        assertThat(sample()).isEqualTo(first).contains("M1, actores movilizados");
+    }
+
+    @Test
+    void aSampleWithItsFiles(@TempDir Path folder) throws Exception {
+        sample();
+        send("Llevarla con sus archivos");
+        assertThat(auditor.page.locator("#kept a[download]")).isVisible(new IsVisibleOptions().setTimeout(PATIENCE));
+        UnpackedProof taken = UnpackedProof.of(take("Descargar"), folder);
+        assertThat(taken.text("index.html")).contains("Muestra «2026»", "M1, actores movilizados");
+    }
+
+    private String sample() {
+        type("Una muestra al azar", "2026");
+        send("Sacar");
+        return auditor.page.locator("ol.lines").innerText();
+    }
+
+    @Test
+    void whatWasFoundAndWhoAnswers() {
+        new ApiClient(port, as)
+                .post(
+                        "auditor",
+                        "/api/findings",
+                        Map.of(
+                                "data",
+                                Map.of(
+                                        "title",
+                                        "Falta el recibo de la feria",
+                                        "words",
+                                        "El gasto no tiene soporte",
+                                        "owner",
+                                        as.view("director").id(),
+                                        "due",
+                                        calendar.today().plusDays(20))))
+                .must(201);
+        follow("Hallazgos");
+        assertThat(auditor.text()).contains("Falta el recibo de la feria", "Catalina Arango Mesa");
+    }
+
+    @Test
+    void howLongThingsAreKept() {
+        follow("Cuánto se guarda y qué se borró");
+        assertThat(auditor.text()).contains("10 años", "Ley 962 de 2005");
+    }
+
+    private void follow(String words) {
+        press(link(words));
+    }
+
+    private Locator link(String words) {
+        return auditor.page.locator("main").getByRole(AriaRole.LINK, new GetByRoleOptions().setName(words));
+    }
+
+    private void type(String field, String words) {
+        auditor.page.getByLabel(field).first().fill(words);
+    }
+
+    /** The button beside what was typed last. */
+    private void send(String button) {
+        press(auditor.page
+                .locator("main, .foot")
+                .getByRole(
+                        AriaRole.BUTTON, new GetByRoleOptions().setName(button).setExact(true)));
+    }
+
+    private void press(Locator what) {
+        click();
+        auditor.press(what);
+    }
+
+    /** What a link to a file brings. */
+    private byte[] take(String words) {
+        click();
+        return auditor.file(String.valueOf(link(words).first().getAttribute("href")));
+    }
+
+    private void click() {
+        clicks++;
+        assertThat(clicks).as("clicks").isLessThanOrEqualTo(MOST);
+    }
+
+    private byte[] proof() {
+        send("Preparar la prueba");
+        Locator made = auditor.page.locator("#kept a[download]");
+        assertThat(made).isVisible(new IsVisibleOptions().setTimeout(PATIENCE));
+        byte[] zip = take("Descargar");
+        assertThat(auditor.text()).contains(Sha256.hex(zip));
+        return zip;
+    }
+
+    private String line(String name) {
+        return auditor.page
+                .locator("tr", new com.microsoft.playwright.Page.LocatorOptions().setHasText(name))
+                .innerText();
+    }
+}

@@ -1,0 +1,85 @@
+package org.hito.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Download;
+import java.util.List;
+import org.hito.browser.Visitor.Screen;
+import org.hito.testing.As;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** What a director asks on a Monday morning is answered by the start page, or one click from it. */
+@BrowserTest
+class MondayInBrowserIT {
+
+    @LocalServerPort
+    int port;
+
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @Autowired
+    As as;
+
+    @Test
+    void theStartPageTellsWhichAreLateAndByHowMuch() {
+        try (Visitor director = director()) {
+            List<String> late = jdbc.queryForList(
+                    """
+                    SELECT i.name FROM initiative i JOIN initiative_milestone m ON m.initiative = i.id AND m.phase = i.phase
+                    WHERE i.demo AND i.status = 'IN_CREATION' AND m.planned < current_date - 3
+                    """,
+                    String.class);
+            director.open("/");
+
+            assertThat(late).isNotEmpty().allSatisfy(it -> assertThat(director.page
+                            .locator(".initiatives > li:has-text('%s')".formatted(it))
+                            .innerText())
+                    .containsPattern("[1-9]\\d* días? hábil(es)? de retraso"));
+        }
+    }
+
+    @Test
+    void theOtherSixQuestionsTakeOneClick() {
+        try (Visitor director = director()) {
+            assertThat(click(director, "/calendar")).as("due this month").contains("Hoy");
+            assertThat(director.page.locator(".month .dated").count()).isPositive();
+
+            assertThat(click(director, "/cockpit/council"))
+                    .as("for the next council")
+                    .containsAnyOf("Listo para presentar", "Todavía falta algo", "Ante el consejo");
+
+            assertThat(click(director, "/cockpit"))
+                    .as("money received of what was promised, spent and needed")
+                    .containsPattern("[\\d.,]+( M| mil)? de [\\d.,]+.* COP\\s+.*gastado.*necesit");
+
+            click(director, "/plan?longer=true");
+            List<String> moves = director.page.locator("#plan-moves tbody th").allInnerTexts();
+            assertThat(moves).as("what slips").isNotEmpty().endsWith("M4");
+
+            click(director, "/lately");
+            assertThat(director.page.locator(".timeline > li").count())
+                    .as("done last week")
+                    .isPositive();
+
+            director.open("/");
+            Download report =
+                    director.page.waitForDownload(() -> director.page.click("main a[href^='/cockpit/report']"));
+            assertThat(report.suggestedFilename()).endsWith(".pdf");
+        }
+    }
+
+    private Visitor director() {
+        return Visitor.withSession(port, Screen.DESK, as.session("director"));
+    }
+
+    /** From the start page. */
+    private static String click(Visitor director, String link) {
+        director.open("/").press("main a[href$='" + link + "']");
+        assertThat(director.path()).endsWith(link);
+        return director.text();
+    }
+}

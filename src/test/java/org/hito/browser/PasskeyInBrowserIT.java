@@ -1,0 +1,121 @@
+package org.hito.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
+
+import com.google.gson.JsonObject;
+import com.microsoft.playwright.CDPSession;
+import com.microsoft.playwright.options.ColorScheme;
+import java.util.UUID;
+import org.hito.browser.Visitor.Screen;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.identity.TestPeople;
+import org.hito.testing.As;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.http.MediaType;
+import org.springframework.test.web.servlet.MockMvc;
+
+/** Somebody makes a passkey, signs in with it, and loses the device, which Chromium plays. */
+@BrowserTest
+class PasskeyInBrowserIT {
+
+    private static final String PASSWORD = "cuatro hitos en marcha";
+
+    @LocalServerPort
+    int port;
+
+    @Autowired
+    TestPeople people;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Test
+    void aPasskeyIsMadeShownAndTakenAwayWhenTheDeviceIsLost() throws Exception {
+        PersonView person = people.withPassword("llave-" + UUID.randomUUID(), PASSWORD, Role.DIRECTOR);
+        try (Visitor visitor = withDevice(Screen.DESK)) {
+            visitor.signIn(person.username(), PASSWORD);
+            visitor.open("/me/passkeys");
+            visitor.page.fill("#label", "Mi teléfono");
+            visitor.press("form[data-passkey] button");
+            visitor.page.waitForSelector(".lines");
+            assertThat(visitor.text()).contains("La llave quedó lista", "Mi teléfono", "sin usar");
+            visitor.mustBeSound();
+
+            visitor.signOut();
+            visitor.signIn(person.username(), PASSWORD);
+            visitor.open("/initiatives");
+            assertThat(visitor.path()).startsWith("/sign-in/passkey?to=");
+            visitor.mustBeSound();
+            visitor.press("form[data-passkey] button");
+            visitor.page.waitForURL("**/initiatives");
+
+            visitor.signOut();
+        }
+        try (Visitor thief = withDevice(Screen.PHONE)) {
+            thief.signIn(person.username(), PASSWORD);
+            thief.press("form[data-passkey] button");
+            thief.page.waitForSelector("[data-passkey-trouble]:not([hidden])");
+            assertThat(thief.open("/people", 200).path()).startsWith("/sign-in/passkey");
+
+            mvc.perform(delete("/api/people/" + person.id() + "/passkeys").with(as.person("admin")))
+                    .andExpect(status().isNoContent());
+            thief.signIn(person.username(), PASSWORD);
+            assertThat(thief.path()).isEqualTo("/");
+        }
+    }
+
+    @Test
+    void whoeverAdministersMakesOneWhereTheCommunityDemandsIt() throws Exception {
+        PersonView secretary = people.withPassword("firma-" + UUID.randomUUID(), PASSWORD, Role.SECRETARY);
+        PersonView professional = people.withPassword("obra-" + UUID.randomUUID(), PASSWORD, Role.PROFESSIONAL);
+        demand("DEMANDED");
+        try (Visitor visitor = withDevice(new Screen("es", ColorScheme.DARK, 390, true))) {
+            visitor.signIn(professional.username(), PASSWORD);
+            assertThat(visitor.path()).isEqualTo("/");
+            visitor.signOut();
+
+            visitor.signIn(secretary.username(), PASSWORD);
+            assertThat(visitor.text()).contains("Por su papel");
+            visitor.mustBeSound();
+            visitor.page.fill("#label", "Llave USB");
+            visitor.press("form[data-passkey] button");
+            visitor.page.waitForURL(url -> url.endsWith(port + "/"));
+        } finally {
+            demand("OFFERED");
+        }
+    }
+
+    private void demand(String value) throws Exception {
+        mvc.perform(put("/api/community/PASSKEYS")
+                        .contentType(MediaType.APPLICATION_JSON)
+                        .content("{\"value\":\"" + value + "\"}")
+                        .with(as.person("admin")))
+                .andExpect(status().isOk());
+    }
+
+    /** Browsers know passkeys for names, not for addresses. */
+    private Visitor withDevice(Screen screen) {
+        Visitor visitor = new Visitor("http://localhost:" + port, screen);
+        CDPSession devices = visitor.page.context().newCDPSession(visitor.page);
+        devices.send("WebAuthn.enable");
+        JsonObject device = new JsonObject();
+        device.addProperty("protocol", "ctap2");
+        device.addProperty("transport", "internal");
+        device.addProperty("hasResidentKey", true);
+        device.addProperty("hasUserVerification", true);
+        device.addProperty("isUserVerified", true);
+        JsonObject options = new JsonObject();
+        options.add("options", device);
+        devices.send("WebAuthn.addVirtualAuthenticator", options);
+        return visitor;
+    }
+}

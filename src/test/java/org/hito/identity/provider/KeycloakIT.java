@@ -1,0 +1,211 @@
+package org.hito.identity.provider;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.net.URLDecoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.identity.TestPeople;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+
+/** People who come in by a real Keycloak, as they do it: by its form, with a browser that is led there and back. */
+@HitoTest(
+        webEnvironment = WebEnvironment.RANDOM_PORT,
+        properties = {
+            "spring.security.oauth2.client.registration.keycloak.client-id=hito",
+            "spring.security.oauth2.client.registration.keycloak.client-secret=hito-secret",
+            "spring.security.oauth2.client.registration.other.provider=keycloak",
+            "spring.security.oauth2.client.registration.other.client-id=other",
+            "spring.security.oauth2.client.registration.other.client-secret=other-secret",
+            "hito.identity.roles.keycloak.director=groups=hito-direccion"
+        })
+class KeycloakIT {
+
+    private static final Map<String, String> LAURA = Map.of("username", "laura", "password", "cuatro hitos");
+    private static final Map<String, String> PEDRO = Map.of("username", "pedro", "password", "cuatro hitos");
+    private static final String AT_KEYCLOAK = "/login-actions/authenticate";
+
+    private static RealKeycloak keycloak;
+
+    @LocalServerPort
+    int port;
+
+    @Autowired
+    TestPeople testPeople;
+
+    @Autowired
+    People people;
+
+    @Autowired
+    Arrivals arrivals;
+
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @DynamicPropertySource
+    static void start(DynamicPropertyRegistry settings) throws Exception {
+        keycloak = RealKeycloak.start();
+        settings.add("spring.security.oauth2.client.provider.keycloak.issuer-uri", keycloak::issuer);
+    }
+
+    @BeforeEach
+    void awaitKeycloak() throws Exception {
+        keycloak.awaitAnswer();
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        keycloak.close();
+    }
+
+    @Test
+    void aGroupGivesARoleAndTakesIt() throws Exception {
+        TwoServersBrowser browser = new TwoServersBrowser(port);
+
+        browser.open("/initiatives").follow("Entrar con Keycloak").send(AT_KEYCLOAK, LAURA);
+
+        assertThat(browser.path()).isEqualTo("/initiatives");
+        assertThat(browser.open("/me").text()).contains("Laura Restrepo", "Dirección");
+        PersonView laura = people.findByUsername("laura").orElseThrow();
+        assertThat(laura.roles()).containsExactly(Role.DIRECTOR);
+        assertThat(trailOf(laura))
+                .containsSubsequence("identity.person-came", "identity.role-given-by-rule", "identity.signed-in-by");
+
+        // she has no password, and so no other way in
+        assertThat(browser.open("/me/accounts").send("/leave", Map.of()).status())
+                .isEqualTo(409);
+
+        Map<String, Object> account =
+                jdbc.queryForMap("SELECT issuer, subject FROM person_account WHERE person = ?", laura.id());
+        arrivals.of(new ProvenAccount(
+                "keycloak",
+                account.get("issuer").toString(),
+                account.get("subject").toString(),
+                Map.of("name", "Laura Restrepo", "groups", List.of("hito-consejo"))));
+
+        assertThat(people.findByUsername("laura").orElseThrow().roles()).isEmpty();
+        assertThat(trailOf(laura)).contains("identity.role-taken-by-rule");
+        // whoever loses a role is signed out everywhere
+        assertThat(browser.open("/me").path()).isEqualTo("/sign-in");
+    }
+
+    @Test
+    void whoeverHasAnAccountJoinsItAndNotByTheSameMail() throws Exception {
+        String password = "cuatro hitos en marcha";
+        testPeople.withPassword("keycloak-admin", password, Role.ADMINISTRATOR);
+        PersonView here = testPeople.withPassword("pedro-z", password, Role.PROFESSIONAL);
+        jdbc.update("UPDATE person SET email = 'pedro@camara.example' WHERE id = ?", here.id());
+        TwoServersBrowser browser = new TwoServersBrowser(port);
+
+        browser.open("/sign-in").follow("Entrar con Keycloak").send(AT_KEYCLOAK, PEDRO);
+
+        assertThat(browser.status()).isEqualTo(403);
+        assertThat(browser.text()).contains("pedro@camara.example", "Person keycloak-admin");
+        TwoServersBrowser administrator = new TwoServersBrowser(port);
+        administrator.open("/sign-in").send("/sign-in", Map.of("username", "keycloak-admin", "password", password));
+        assertThat(administrator.open("/newcomers").text()).contains("Pedro Zapata");
+
+        // an auditor does nothing else
+        administrator.send("/let-in", Map.of("roles", "AUDITOR,DIRECTOR"));
+        assertThat(administrator.status()).isEqualTo(422);
+        assertThat(administrator.text()).contains("La auditoría no se combina");
+
+        browser.open("/sign-in").send("/sign-in", Map.of("username", "pedro-z", "password", password));
+        browser.open("/me/accounts").follow("Conectar mi cuenta de Keycloak");
+
+        assertThat(browser.path()).isEqualTo("/me/accounts");
+        assertThat(browser.text()).contains("Su cuenta quedó conectada", "pedro@camara.example");
+        assertThat(administrator.open("/newcomers").text()).doesNotContain("Pedro Zapata");
+
+        browser.send("/sign-out", Map.of()).follow("Entrar con Keycloak");
+
+        assertThat(browser.open("/me").text()).contains("Person pedro-z", "Profesional");
+
+        browser.send("/sign-out", Map.of());
+        assertThat(browser.text()).contains("su sesión de Keycloak sigue abierta");
+        browser.follow("Salir también de Keycloak").send("/logout-confirm", Map.of("confirmLogout", "Logout"));
+        assertThat(browser.path()).isEqualTo("/sign-in");
+        assertThat(browser.follow("Entrar con Keycloak").path()).startsWith("/realms/camara");
+    }
+
+    @Test
+    void anAdministratorOpensAnAccountForWhoeverTried() throws Exception {
+        testPeople.withPassword("keycloak-opener", "cuatro hitos en marcha", Role.ADMINISTRATOR);
+        ProvenAccount account =
+                new ProvenAccount("keycloak", keycloak.issuer(), "sofia", Map.of("name", "Sofía Ángel Ríos"));
+        assertThat(arrivals.of(account)).isEmpty();
+
+        new TwoServersBrowser(port)
+                .open("/sign-in")
+                .send("/sign-in", Map.of("username", "keycloak-opener", "password", "cuatro hitos en marcha"))
+                .open("/newcomers")
+                .send("/let-in", Map.of("roles", "SECRETARY"));
+
+        assertThat(arrivals.of(account)).hasValueSatisfying(sofia -> {
+            assertThat(sofia.username()).isEqualTo("sofia-angel-rios");
+            assertThat(sofia.roles()).containsExactly(Role.SECRETARY);
+        });
+    }
+
+    @Test
+    void whatWasSaidToSomebodyElseLetsNobodyIn() throws Exception {
+        TwoServersBrowser browser = new TwoServersBrowser(port);
+
+        browser.open("/sign-in").follow("Entrar con Other").send(AT_KEYCLOAK, LAURA);
+
+        assertThat(browser.status()).isEqualTo(403);
+        assertThat(browser.text()).contains("no es de fiar");
+        assertThat(browser.open("/me").path()).isEqualTo("/sign-in");
+    }
+
+    @Test
+    void anAnswerThatNobodyAskedForLetsNobodyIn() throws Exception {
+        TwoServersBrowser browser = new TwoServersBrowser(port);
+
+        assertThat(browser.open("/login/oauth2/code/keycloak?code=x&state=y").status())
+                .isEqualTo(400);
+        assertThat(browser.open("/sign-in/with/nobody").status()).isEqualTo(404);
+    }
+
+    @Test
+    void theWayBackLeadsToTheProxyWhereTheBrowserIs() throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/sign-in/with/keycloak"))
+                .header("X-Forwarded-Proto", "https")
+                .header("X-Forwarded-Host", "hito.example.org")
+                .build();
+
+        HttpResponse<Void> answer = HttpClient.newHttpClient().send(request, BodyHandlers.discarding());
+
+        assertThat(URLDecoder.decode(answer.headers().firstValue("Location").orElseThrow(), StandardCharsets.UTF_8))
+                .startsWith(keycloak.issuer())
+                .contains("redirect_uri=https://hito.example.org/login/oauth2/code/keycloak", "code_challenge=");
+    }
+
+    private List<String> trailOf(PersonView person) {
+        return jdbc.queryForList(
+                """
+                SELECT e.event FROM audit_entry e JOIN audit_value v USING (stream, seq)
+                WHERE stream = 'system' AND v.data::json ->> 'person' = ? ORDER BY seq
+                """,
+                String.class,
+                person.id().toString());
+    }
+}

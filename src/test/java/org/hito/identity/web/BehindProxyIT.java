@@ -1,0 +1,70 @@
+package org.hito.identity.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.http.HttpResponse;
+import org.hito.identity.Role;
+import org.hito.identity.TestPeople;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+/** With the settings as they come, a proxy on the same machine that talks HTTPS with the browsers. */
+@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT)
+class BehindProxyIT {
+
+    private static final String PASSWORD = "cuatro hitos en marcha";
+
+    @LocalServerPort
+    int port;
+
+    @Autowired
+    TestPeople people;
+
+    @Test
+    void signingInStaysWhereTheBrowserIs() throws Exception {
+        people.withPassword("proxied", PASSWORD, Role.AUDITOR);
+        PlainBrowser browser = from("198.51.100.1");
+
+        HttpResponse<String> entered = browser.signIn("proxied", PASSWORD);
+
+        assertThat(entered.statusCode()).isEqualTo(302);
+        // a place on another origin, http:// included, is refused by the page's own policy
+        assertThat(entered.headers().firstValue("Location")).hasValue("/");
+        assertThat(entered.headers().allValues("Set-Cookie"))
+                .anyMatch(it -> it.startsWith("SESSION="))
+                .allMatch(it -> it.contains("; Secure"));
+        assertThat(browser.get("/me").body()).contains("Person proxied");
+    }
+
+    /** A passkey belongs to the name in the address of the browser, or no browser makes one. */
+    @Test
+    void aPasskeyIsMadeForWhereTheBrowserIs() throws Exception {
+        people.withPassword("keyed", PASSWORD, Role.AUDITOR);
+        PlainBrowser browser = from("198.51.100.4");
+        browser.signIn("keyed", PASSWORD);
+
+        assertThat(browser.get("/me/passkeys").body())
+                .contains("&quot;id&quot;:&quot;hito.example.org&quot;")
+                .doesNotContain("&quot;id&quot;:&quot;localhost");
+    }
+
+    @Test
+    void whoGuessesFromOneAddressLocksOutNobodyAtAnother() throws Exception {
+        people.withPassword("guessed", PASSWORD);
+        PlainBrowser guesser = from("198.51.100.2");
+        for (int i = 0; i < 5; i++) {
+            assertThat(guesser.signIn("guessed", "otra cosa " + i).statusCode()).isEqualTo(401);
+        }
+
+        assertThat(guesser.signIn("guessed", PASSWORD).statusCode()).isEqualTo(429);
+        assertThat(from("198.51.100.3").signIn("guessed", PASSWORD).statusCode())
+                .isEqualTo(302);
+    }
+
+    private PlainBrowser from(String address) {
+        return PlainBrowser.overHttps("http://localhost:" + port, address);
+    }
+}

@@ -1,0 +1,94 @@
+package org.hito.identity.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.hito.identity.Role;
+import org.hito.identity.TestPeople;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+/** Hito below a path of its server, and with a proxy named that is not the one that asks. */
+@HitoTest(
+        webEnvironment = WebEnvironment.RANDOM_PORT,
+        properties = {"server.servlet.context-path=/hito", "hito.proxies=192.0.2.1"})
+class BelowPathIT {
+
+    private static final String PASSWORD = "cuatro hitos en marcha";
+    private static final String PREFIX = "/hito";
+
+    /** What a browser asks for by GET. */
+    private static final Set<String> READ = Set.of("href", "src");
+
+    private static final Pattern LINK = Pattern.compile("\\b(href|src|action|hx-get|data-[a-z]+-url)=\"(/[^\"#]*)");
+
+    @LocalServerPort
+    int port;
+
+    @Autowired
+    TestPeople people;
+
+    @Test
+    void everyLinkOfAPageLeadsSomewhere() throws Exception {
+        people.withPassword("below", PASSWORD, Role.values());
+        PlainBrowser browser = new PlainBrowser("http://localhost:" + port + "/hito", Map.of());
+        browser.signIn("below", PASSWORD);
+
+        Map<String, Integer> answers = new TreeMap<>();
+        for (String path : List.of(
+                "/",
+                "/initiatives/new",
+                "/people",
+                "/invitations",
+                "/bodies",
+                "/actors",
+                "/audit",
+                "/me",
+                "/me/passkeys")) {
+            for (Matcher link = LINK.matcher(browser.get(path).body()); link.find(); ) {
+                String target = link.group(2).replace("&amp;", "&");
+                assertThat(target).as(link.group() + " on " + path).startsWith(PREFIX + "/");
+                if (READ.contains(link.group(1)) && !answers.containsKey(target)) {
+                    answers.put(
+                            target,
+                            browser.get(target.substring(PREFIX.length())).statusCode());
+                }
+            }
+        }
+
+        assertThat(answers).hasSizeGreaterThan(30).allSatisfy((target, status) -> assertThat(status)
+                .isLessThan(400));
+    }
+
+    @Test
+    void aStrangerIsLedToTheSignInAndBack() throws Exception {
+        PlainBrowser browser = new PlainBrowser("http://localhost:" + port + "/hito", Map.of());
+
+        assertThat(browser.get("/people?q=x").headers().firstValue("Location"))
+                .hasValue("/hito/sign-in?to=%2Fpeople%3Fq%3Dx");
+        assertThat(browser.get("/sign-in?to=%2Fpeople%3Fq%3Dx").body()).contains("value=\"/people?q=x\"");
+    }
+
+    @Test
+    void whatIsSaidByAProxyThatNobodyNamedIsNotBelieved() throws Exception {
+        people.withPassword("forged", PASSWORD);
+        String root = "http://localhost:" + port + "/hito";
+        for (int i = 0; i < 5; i++) {
+            PlainBrowser.overHttps(root, "198.51.100." + i).signIn("forged", "otra cosa " + i);
+        }
+        HttpResponse<String> answer =
+                PlainBrowser.overHttps(root, "198.51.100.9").signIn("forged", PASSWORD);
+
+        assertThat(answer.statusCode()).isEqualTo(429);
+        assertThat(answer.headers().allValues("Set-Cookie")).noneMatch(it -> it.contains("; Secure"));
+    }
+}

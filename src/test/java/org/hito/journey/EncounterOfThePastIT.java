@@ -1,0 +1,56 @@
+package org.hito.journey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
+
+import java.time.Clock;
+import java.time.Duration;
+import org.hito.testing.As;
+import org.hito.testing.WholeDemonstration;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.web.servlet.MockMvc;
+
+/** The forms of an encounter have addresses like lists, and nobody is led to them on an earlier day. */
+@WholeDemonstration
+class EncounterOfThePastIT {
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @Autowired
+    Clock clock;
+
+    @Test
+    void offersNothingToDo() throws Exception {
+        String path = "/encounters/"
+                + jdbc.queryForObject(
+                        """
+                        SELECT e.id::text FROM encounter e JOIN initiative i ON i.id = e.initiative
+                        JOIN encounter_deal d ON d.encounter = e.id WHERE i.demo ORDER BY d.at LIMIT 1
+                        """,
+                        String.class);
+        String form = "href=\"" + path + "/";
+
+        assertThat(page(path, "")).contains(form);
+        assertThat(page(path, clock.instant().minus(Duration.ofDays(1)).toString()))
+                .contains("data-today")
+                .doesNotContain(form);
+    }
+
+    private String page(String path, String at) throws Exception {
+        return mvc.perform(get(path).queryParam("at", at).with(as.visitor("director")))
+                .andExpect(status().isOk())
+                .andReturn()
+                .getResponse()
+                .getContentAsString();
+    }
+}

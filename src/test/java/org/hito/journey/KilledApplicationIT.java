@@ -1,0 +1,54 @@
+package org.hito.journey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/**
+ * The application is killed among everything that people do with it, and started again: what was answered is in force, and
+ * nothing is there twice. One kill for all of them, for a start takes longer than all the rest.
+ */
+class KilledApplicationIT {
+
+    @Test
+    void whatWasAnsweredIsInForceAndNothingIsThereTwice() throws Exception {
+        try (MortalApplication application = new MortalApplication()) {
+            application.start();
+            ApiClient client = application.client();
+            KilledAmongTasks tasks = new KilledAmongTasks(client);
+            KilledAmongGates gates = new KilledAmongGates(client);
+            KilledAmongVotes votes = new KilledAmongVotes(client);
+            KilledAmongActors actors = new KilledAmongActors(client);
+
+            UntilKilled first = new UntilKilled();
+            actors.bring("MatadaA");
+            tasks.work(first);
+            gates.work(first);
+            votes.vote(first);
+            first.await(() -> tasks.areUnderWay() && gates.areUnderWay() && votes.areUnderWay());
+            actors.deliver(first);
+            first.goOn();
+            actors.confirm(first, 1);
+            first.kill(application);
+
+            application.start();
+            tasks.mustHold();
+            gates.mustHold();
+            actors.mustHold();
+            votes.mustHoldToTheEnd();
+
+            UntilKilled second = new UntilKilled();
+            actors.bring("MatadaB");
+            actors.deliver(second);
+            actors.confirm(second, 3);
+            votes.close(second);
+            second.kill(application);
+
+            application.start();
+            actors.mustHold();
+            votes.mustHaveClosed();
+            assertThat(client.anonymous("GET", "/actuator/health").status()).isEqualTo(200);
+            application.mustEndInOrder();
+        }
+    }
+}
