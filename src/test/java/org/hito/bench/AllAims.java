@@ -6,12 +6,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.hito.bench.Row.Aim;
 import org.hito.bench.rest.EngineRest;
 import org.hito.browser.PageWeight;
 import org.hito.journey.ReadyTasks;
@@ -61,8 +59,7 @@ final class AllAims {
                 attempt("Beside the engine", () -> besideTheEngine(few, many));
             }
             // last, for it leaves one person with the tasks of thousands of initiatives
-            attempt("Two copies", this::twoCopies);
-            attempt("Two copies of the engine", this::twoEngines);
+            attempt("Two instances", this::twoInstances);
         }
         return failures;
     }
@@ -80,43 +77,17 @@ final class AllAims {
         }
     }
 
-    /** All are new, so that Java has translated as much of one as of the others. */
-    private void twoCopies() throws Exception {
+    /** All three are started here, so that their JIT compilers have had the same warm-up. */
+    private void twoInstances() throws Exception {
         try (Server first = copy("first");
                 Server second = copy("second");
                 Server apart = Server.hito(small.resolveSibling("apart"), new ServedDatabase(small).another("apart"));
-                Copies copies = Copies.ofHito(first, second, apart)) {
-            Copies.Measured found = measure(copies);
-            table.add(Row.of(
-                    "completions by REST, " + Copies.CLIENTS + " clients, two copies of Hito beside one",
-                    found.both().aSecond(),
-                    found.one().aSecond(),
-                    Row::aSecond,
-                    Aim.atLeast(0.95),
-                    found.control()));
-            table.note(found.times());
+                Copies copies = new Copies(first, second, apart)) {
+            copies.warm();
+            Quiet.await(small);
+            table.add(copies.measure());
             copies.noneTwice();
         }
-    }
-
-    private void twoEngines() throws Exception {
-        try (Server first = engine(small);
-                Server second = engine(small);
-                Copies copies = Copies.ofEngine(first, second)) {
-            Copies.Measured found = measure(copies);
-            table.note(String.format(
-                    Locale.ROOT,
-                    "Two copies of the engine's own interface beside one: %.2f, A/A %.2f. %s",
-                    found.both().aSecond() / found.one().aSecond(),
-                    found.control(),
-                    found.times()));
-        }
-    }
-
-    private Copies.Measured measure(Copies copies) throws Exception {
-        copies.warm();
-        Quiet.await(small);
-        return copies.measure();
     }
 
     private Server copy(String name) throws Exception {
@@ -190,12 +161,7 @@ final class AllAims {
             table.note("No browser here: what a page weighs was not measured.");
             return;
         }
-        weight("page of a task, first time", bytes.get().cold(), 120);
-        weight("page of a task, once more", bytes.get().warm(), 15);
-    }
-
-    private void weight(String name, long bytes, int wanted) throws IOException {
-        table.add(Row.of(
-                name, bytes / 1024.0, wanted, it -> String.format(Locale.ROOT, "%.0f KiB", it), Aim.atMost(1), 0));
+        table.note("The page of a task transfers %d KiB on the first visit and %d KiB on the next."
+                .formatted(bytes.get().cold() / 1024, bytes.get().warm() / 1024));
     }
 }

@@ -6,6 +6,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import org.hito.bench.Row.Aim;
 import org.hito.bench.rest.EngineRest;
 import org.hito.journey.ReadyTasks;
@@ -13,24 +14,21 @@ import org.hito.journey.ReadyTasks.Ready;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Completing a task by REST: in Hito with token, rights, validation, entry and trail; in the engine with two short variables, and
- * with all fields of the same form as variables.
+ * Task completion by REST. Hito authenticates, checks permissions, validates and writes the audit log; the engine's REST API stores
+ * the same fields as variables, or two short variables.
  */
 final class Completions {
 
-    private static final Aim AIM = Aim.atLeast(1);
     private static final JsonMapper JSON = new JsonMapper();
     private static final int WARM = 20;
     private static final int TURNS = 11;
     private static final int EACH = 15;
-    static final String TWO_SHORT =
+    private static final String TWO_SHORT =
             "{\"variables\":{\"first\":{\"value\":\"one\",\"type\":\"String\"},\"second\":{\"value\":\"two\",\"type\":\"String\"}}}";
 
     private final ReadyTasks ready;
     private final Caller hito;
     private final Caller engine;
-    private String allFields = "";
-    private int fields;
 
     Completions(Server hito, Server engine) {
         this.ready = new ReadyTasks(hito.port);
@@ -39,66 +37,63 @@ final class Completions {
     }
 
     void measure(Table table, int clients) throws Exception {
+        String small = ready.variables(ready.next().data());
+        String large = ready.variables(ready.withLongForm().data());
         ExecutorService threads = Executors.newFixedThreadPool(clients);
         try {
             double[] medians = Turns.medians(
                     WARM,
                     TURNS,
                     List.of(
-                            () -> inHito(threads, clients),
-                            () -> inEngine(threads, clients, false),
-                            () -> inEngine(threads, clients, true),
-                            () -> inEngine(threads, clients, false)));
-            String name = "completions by REST, " + (clients == 1 ? "1 client" : clients + " clients");
-            double control = medians[3] / medians[1];
+                            () -> inHito(threads, clients, hito, ready::next),
+                            () -> inEngine(threads, clients, small),
+                            () -> inHito(threads, clients, hito, ready::withLongForm),
+                            () -> inEngine(threads, clients, large),
+                            () -> inEngine(threads, clients, TWO_SHORT),
+                            () -> inEngine(threads, clients, TWO_SHORT)));
+            String name = "completions by REST, " + (clients == 1 ? "1 client" : clients + " clients") + ", ";
+            double control = medians[5] / medians[4];
+            table.add(Row.of(name + sameFields(small), medians[0], medians[1], Row::aSecond, Aim.atLeast(1), control));
+            table.add(Row.of(name + sameFields(large), medians[2], medians[3], Row::aSecond, Aim.atLeast(2), control));
             table.add(Row.of(
-                    name + ", beside the engine's with two short variables",
-                    medians[0],
-                    medians[1],
-                    Row::aSecond,
-                    AIM,
-                    control));
-            table.add(Row.of(
-                    name + ", beside the engine's with the form's " + fields + " fields",
-                    medians[0],
+                    name + "the large form against the engine with two short variables",
                     medians[2],
+                    medians[4],
                     Row::aSecond,
-                    AIM,
+                    Aim.atLeast(1),
                     control));
         } finally {
             threads.shutdown();
         }
     }
 
-    private double inHito(ExecutorService threads, int clients) throws Exception {
+    private static String sameFields(String variables) {
+        return "against the engine storing the same "
+                + JSON.readTree(variables).path("variables").size() + " fields";
+    }
+
+    /** Completions per second; preparing the tasks is not measured. */
+    static double inHito(ExecutorService threads, int clients, Caller hito, Supplier<Ready> tasks) throws Exception {
         List<Callable<String>> work = new ArrayList<>();
         for (int i = 0; i < clients * EACH; i++) {
-            Ready task = ready.withLongForm();
+            Ready task = tasks.get();
             String body = task.body();
-            if (allFields.isEmpty()) {
-                allFields = ready.variables(task.data());
-                fields = JSON.readTree(allFields).path("variables").size();
-            }
             work.add(() -> hito.post(task.path(), body));
         }
         return aSecond(threads, work);
     }
 
-    private double inEngine(ExecutorService threads, int clients, boolean withFields) throws Exception {
-        if (withFields && allFields.isEmpty()) {
-            // the form is known once Hito has had its turn
-            inHito(threads, clients);
-        }
+    private double inEngine(ExecutorService threads, int clients, String variables) throws Exception {
         List<Callable<String>> work = new ArrayList<>();
         for (int i = 0; i < clients * EACH; i++) {
             String path = readyIn(engine);
-            work.add(() -> engine.post(path, withFields ? allFields : TWO_SHORT));
+            work.add(() -> engine.post(path, variables));
         }
         return aSecond(threads, work);
     }
 
-    /** Starts a process, and answers where its task is completed. */
-    static String readyIn(Caller engine) throws Exception {
+    /** Starts a process and returns the path that completes its task. */
+    private static String readyIn(Caller engine) throws Exception {
         String process = JSON.readTree(engine.post("/process-definition/key/" + EngineRest.PROCESS + "/start", "{}"))
                 .path("id")
                 .asString();

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -12,13 +11,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import org.hito.journey.ReadyTasks;
 import org.hito.journey.ReadyTasks.Ready;
 
 /**
- * Two copies of a server on one database, which share its tasks, beside one of them alone on the same cores. Where a third has a
- * database of its own, it works beside the first as well: that pair shares the cores and PostgreSQL, but no data.
+ * Compares two instances on one database with two instances on a database each. Both pairs share the cores and the PostgreSQL
+ * server, so the ratio shows only the cost of sharing the data.
  */
 final class Copies implements AutoCloseable {
 
@@ -39,50 +37,24 @@ final class Copies implements AutoCloseable {
     private record Post(String path, String body) {}
 
     /** @param prepared the tasks of its database */
-    private record Copy(Server server, Caller caller, Callable<Post> preparer, Queue<Post> prepared) {}
-
-    /** @param inJava processor time of the servers for a completion, without their database; nanoseconds */
-    record Side(double aSecond, double inJava) {
-
-        /** What is not the servers' of a completion is the database's, the client's, or waiting. */
-        String times() {
-            double cores = 1e9 * Runtime.getRuntime().availableProcessors();
-            return "%s, of all cores %s in Java and %s elsewhere"
-                    .formatted(Row.aSecond(aSecond), Row.millis(inJava), Row.millis(cores / aSecond - inJava));
-        }
-    }
-
-    /** @param control the second copy alone against the first alone */
-    record Measured(Side both, Side one, double control, Optional<Side> apart) {
-
-        String times() {
-            return "One copy completes %s; two on one database %s.".formatted(one.times(), both.times())
-                    + apart.map(it -> " Two on a database each: " + it.times() + ".")
-                            .orElse("");
-        }
-    }
+    private record Copy(Caller caller, Callable<Post> preparer, Queue<Post> prepared) {}
 
     private final ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
     private final Copy first;
     private final Copy second;
+    private final Copy apart;
     private final List<Copy> all;
 
-    private Copies(List<Copy> all) {
-        this.all = all;
-        this.first = all.get(0);
-        this.second = all.get(1);
-    }
-
-    /** @param apart one with a database of its own */
-    static Copies ofHito(Server first, Server second, Server apart) {
+    /** @param apart the instance with a database of its own */
+    Copies(Server first, Server second, Server apart) {
         ReadyTasks ready = new ReadyTasks(first.port);
         ReadyTasks own = new ReadyTasks(apart.port);
         Caller caller = new Caller(first, ready.bearer());
         Queue<Post> shared = new ConcurrentLinkedQueue<>();
-        return new Copies(List.of(
-                new Copy(first, caller, inHito(ready), shared),
-                new Copy(second, caller.at(second), inHito(new ReadyTasks(second.port)), shared),
-                new Copy(apart, caller.at(apart, own.bearer()), inHito(own), new ConcurrentLinkedQueue<>())));
+        this.first = new Copy(caller, inHito(ready), shared);
+        this.second = new Copy(caller.at(second), inHito(new ReadyTasks(second.port)), shared);
+        this.apart = new Copy(caller.at(apart, own.bearer()), inHito(own), new ConcurrentLinkedQueue<>());
+        this.all = List.of(this.first, this.second, this.apart);
     }
 
     private static Callable<Post> inHito(ReadyTasks ready) {
@@ -90,17 +62,6 @@ final class Copies implements AutoCloseable {
             Ready task = ready.next();
             return new Post(task.path(), task.body());
         };
-    }
-
-    /** Of the engine's own interface: what a second process on the same cores costs anybody. */
-    static Copies ofEngine(Server first, Server second) {
-        Caller caller = new Caller(first, "");
-        Queue<Post> shared = new ConcurrentLinkedQueue<>();
-        return new Copies(List.of(inEngine(first, caller, shared), inEngine(second, caller.at(second), shared)));
-    }
-
-    private static Copy inEngine(Server server, Caller engine, Queue<Post> shared) {
-        return new Copy(server, engine, () -> new Post(Completions.readyIn(engine), Completions.TWO_SHORT), shared);
     }
 
     void warm() throws Exception {
@@ -113,41 +74,23 @@ final class Copies implements AutoCloseable {
         }
     }
 
-    Measured measure() throws Exception {
-        List<List<Copy>> sides = new ArrayList<>(List.of(List.of(first), List.of(second)));
-        all.stream().skip(1).forEach(it -> sides.add(List.of(first, it)));
-        List<List<Double>> shares = new ArrayList<>();
-        List<Turns.Work> work = new ArrayList<>();
-        for (List<Copy> side : sides) {
-            List<Double> ofJava = new ArrayList<>();
-            shares.add(ofJava);
-            work.add(() -> {
-                Side once = complete(side);
-                // as a share of the time that went by, which the pace of the machine does not change
-                ofJava.add(once.inJava * once.aSecond);
-                return once.aSecond;
-            });
-        }
+    Row measure() throws Exception {
+        List<List<Copy>> sides = List.of(List.of(first, second), List.of(first, apart), List.of(first, second));
+        List<Turns.Work> work =
+                sides.stream().<Turns.Work>map(side -> () -> complete(side)).toList();
         double[] aSecond = Turns.atOnePace(TURNS, PATIENCE, () -> prepare(sides), work);
-        List<Side> found = IntStream.range(0, sides.size())
-                .mapToObj(n -> new Side(
-                        aSecond[n],
-                        Row.median(shares.get(n).stream().mapToDouble(it -> it).toArray()) / aSecond[n]))
-                .toList();
-        Side one = new Side((aSecond[0] + aSecond[1]) / 2, (found.get(0).inJava + found.get(1).inJava) / 2);
-        return new Measured(
-                found.get(2),
-                one,
-                aSecond[1] / aSecond[0],
-                found.stream().skip(3).findFirst());
-    }
-
-    private long processorTime() {
-        return all.stream().mapToLong(it -> it.server.processorTime().toNanos()).sum();
+        return Row.of(
+                "completions by REST, " + CLIENTS
+                        + " clients, two instances on one database against two on a database each",
+                aSecond[0],
+                aSecond[1],
+                Row::aSecond,
+                Row.Aim.atLeast(0.95),
+                aSecond[2] / aSecond[0]);
     }
 
     /** Each client stays with one copy, as its connection does behind a balancer. */
-    private Side complete(List<Copy> side) throws Exception {
+    private double complete(List<Copy> side) throws Exception {
         AtomicInteger left = new AtomicInteger(OF_A_SIDE);
         List<Callable<String>> clients = new ArrayList<>();
         for (int i = 0; i < CLIENTS; i++) {
@@ -160,9 +103,7 @@ final class Copies implements AutoCloseable {
                 return "";
             });
         }
-        long before = processorTime();
-        double aSecond = Completions.aSecond(threads, clients) * OF_A_SIDE / CLIENTS;
-        return new Side(aSecond, (processorTime() - before) / (double) OF_A_SIDE);
+        return Completions.aSecond(threads, clients) * OF_A_SIDE / CLIENTS;
     }
 
     /** For all sides of a turn at once: preparing takes longer than completing, and the machine changes its pace meanwhile. */
@@ -172,7 +113,7 @@ final class Copies implements AutoCloseable {
             long asking = sides.stream()
                     .filter(side -> !Collections.disjoint(side, sharing))
                     .count();
-            int ready = sharing.isEmpty() ? 0 : sharing.get(0).prepared.size();
+            int ready = sharing.get(0).prepared.size();
             for (int i = ready; i < asking * OF_A_SIDE; i++) {
                 // both prepare, whoever completes
                 Copy copy = sharing.get(i % sharing.size());

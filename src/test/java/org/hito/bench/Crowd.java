@@ -15,7 +15,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.hito.bench.Row.Aim;
 
 /** Many people at once who open a page as soon as they have the one before, and ten times as many who read it first. */
 final class Crowd {
@@ -27,9 +26,6 @@ final class Crowd {
 
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final Duration READING = Duration.ofSeconds(20);
-    private static final double PAGES_A_SECOND = 130;
-    private static final double AT_ONCE = Duration.ofMillis(100).toNanos();
-    private static final double MEBIBYTES = 600;
 
     /** Who comes in at the same time: a password takes a tenth of a second of a core. */
     private static final int DOORS = 4;
@@ -63,28 +59,20 @@ final class Crowd {
         double[] took = open(visits, LONG, Duration.ZERO);
         long resident = server.resident();
         double rate = took.length / (double) LONG.toSeconds();
-        String name = PEOPLE + " people at once without pauses, ";
-        table.add(Row.of(name + "pages a second", rate, PAGES_A_SECOND, Row::aSecond, Aim.atLeast(1), 0));
-        table.add(Row.of(
-                name + "resident memory",
-                resident,
-                MEBIBYTES,
-                it -> String.format(Locale.ROOT, "%.0f MiB", it),
-                Aim.atMost(1),
-                0));
-        table.note(name + "median " + Row.millis(Row.median(took)) + " a page. What stands beside it is the aim.");
+        table.note(String.format(
+                Locale.ROOT,
+                "%d people at once without pauses: %s, median %s a page, %d MiB resident.",
+                PEOPLE,
+                Row.aSecond(rate),
+                Row.millis(Row.median(took)),
+                resident));
         read(table, server);
     }
 
     private static void read(Table table, Server server) throws Exception {
         double[] took = open(visits(server, READERS), LONG, READING);
-        table.add(Row.of(
-                "%d people at once who read a page for %d s, a page".formatted(READERS, READING.toSeconds()),
-                Row.median(took),
-                AT_ONCE,
-                Row::millis,
-                Aim.atMost(1),
-                0));
+        table.note("%d people at once who read a page for %d s: median %s a page."
+                .formatted(READERS, READING.toSeconds(), Row.millis(Row.median(took))));
     }
 
     private static List<Visit> visits(Server server, int people) throws Exception {

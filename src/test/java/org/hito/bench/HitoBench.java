@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.hito.bench.data.EnlargeFolder;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,12 +44,7 @@ class HitoBench {
     }
 
     private static void enlarge(Path data, int times) throws Exception {
-        try (Stream<Path> files = Files.walk(SMALL)) {
-            for (Path file : (Iterable<Path>) files::iterator) {
-                // PostgreSQL wants its folder to itself
-                Files.copy(file, data.resolve(SMALL.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
-            }
-        }
+        Server.copyData(SMALL, data);
         EnlargeFolder.enlarge(data, times);
     }
 

@@ -10,10 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.bench.Row.Aim;
 
-/**
- * The same page on large data and on small, one after the other. Lists of the small data have a few lines, so it is opened as well where
- * they are full already: what is left of the ratio there is owed to the size of the data, the rest to what the page shows.
- */
+/** Compares each main page on the large data with the same page on data that just fill its lists. The demonstration is shown beside them. */
 final class Pages {
 
     private static final Aim AIM = Aim.atMost(1.5);
@@ -35,14 +32,14 @@ final class Pages {
     }
 
     /** @param page what it is called in the table */
-    private record Page(String name, String by, String path) {}
+    record Page(String name, String by, String path) {}
 
     void measure(Table table) throws Exception {
         List<String> shown = new ArrayList<>(List.of(
                 "",
                 "| page | KiB, small | full | large | ms, small | full | large | large against full |",
                 "|---".repeat(8) + "|"));
-        for (Page page : pages()) {
+        for (Page page : mainPages(people("director")[0])) {
             Person[] all = people(page.by);
             double[] medians = Turns.medians(
                     WARM,
@@ -51,14 +48,14 @@ final class Pages {
                             () -> all[1].open(page.path),
                             () -> all[0].open(page.path),
                             () -> all[2].open(page.path),
-                            () -> all[0].open(page.path)));
+                            () -> all[2].open(page.path)));
             table.add(Row.of(
-                    page.name + ", large against small",
+                    page.name + ", large against full",
                     medians[0],
-                    medians[1],
+                    medians[2],
                     Row::millis,
                     AIM,
-                    medians[3] / medians[1]));
+                    medians[3] / medians[2]));
             shown.add(String.format(
                     Locale.ROOT,
                     "| %s | %d | %d | %d | %.1f | %.1f | %.1f | %.2f |",
@@ -74,8 +71,8 @@ final class Pages {
         table.note(String.join("\n", shown) + "\n");
     }
 
-    private List<Page> pages() throws IOException, InterruptedException {
-        String initiative = initiative(people("director")[0]);
+    static List<Page> mainPages(Person director) throws IOException, InterruptedException {
+        String initiative = initiative(director);
         List<Page> pages = new ArrayList<>();
         for (String person : List.of("director", "auditor", "council1")) {
             pages.add(new Page("start page of " + person, person, "/"));

@@ -9,6 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,12 +17,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.hito.platform.database.ServedDatabase;
 
 /** A server in a process of its own, on a free port of the loopback address; ends as an operator ends it. */
 final class Server implements AutoCloseable {
 
-    private static final Path JAR = Path.of("target", "hito.jar");
+    static final Path JAR = Path.of("target", "hito.jar");
     /** What the start makes ready lies here instead of beside the data. */
     static final Path READY = JAR.resolveSibling("ready");
 
@@ -64,6 +66,15 @@ final class Server implements AutoCloseable {
         start = Duration.ofNanos(System.nanoTime() - begin);
     }
 
+    /** Copies the data folder of a stopped server, with the file permissions that PostgreSQL requires. */
+    static void copyData(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+    }
+
     /** Another copy of the application, on the database that the first one has brought. */
     static Server copyOf(Path first, Path data) throws IOException, InterruptedException {
         return hito(data, new ServedDatabase(first).settings());
@@ -79,9 +90,13 @@ final class Server implements AutoCloseable {
     }
 
     static Server jar(Path data, List<String> settings) throws IOException, InterruptedException {
+        return jar(JAR, data, settings);
+    }
+
+    static Server jar(Path jar, Path data, List<String> settings) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(options());
         command.add(0, java());
-        command.addAll(List.of("-jar", JAR.toString()));
+        command.addAll(List.of("-jar", jar.toString()));
         return hito(command, data, settings);
     }
 
@@ -139,11 +154,6 @@ final class Server implements AutoCloseable {
             process.waitFor(50, TimeUnit.MILLISECONDS);
         }
         throw new IllegalStateException("No answer from " + page + ":\n" + Files.readString(log));
-    }
-
-    /** Of the application without its database, since it started. */
-    Duration processorTime() {
-        return process.info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
     /** Resident memory in MiB, of the application without its database; 0 where the system does not tell. */

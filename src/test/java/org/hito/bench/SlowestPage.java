@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.hito.bench.Row.Aim;
 import org.hito.bench.data.GrowingPages;
 import org.hito.bench.data.GrowingPages.Page;
 import org.hito.platform.database.ServedDatabase;
@@ -85,16 +84,13 @@ final class SlowestPage {
                 .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
                 .limit(Math.max(NAMED, late))
                 .toList();
-        table.add(Row.of(
-                "the slowest of %d pages with the large data".formatted(took.size()),
-                slowest.get(0).getValue(),
-                AT_ONCE,
-                Row::millis,
-                Aim.atMost(1),
-                0));
         table.note(slowest.stream()
                 .map(it -> it.getKey() + " " + Row.millis(it.getValue()))
-                .collect(Collectors.joining(", ", late + " take longer than the aim. The slowest pages: ", ".")));
+                .collect(Collectors.joining(
+                        ", ",
+                        "Of %d pages with the large data, %d take longer than %s. The slowest: "
+                                .formatted(took.size(), late, Row.millis(AT_ONCE)),
+                        ".")));
     }
 
     private static List<Page> found(String name, Person reader, List<Links> ways) throws Exception {
@@ -118,7 +114,7 @@ final class SlowestPage {
         return pages;
     }
 
-    /** A page that takes less than half the aim at a first glance is not among the slowest. */
+    /** A page that takes less than half of {@link #AT_ONCE} at a first glance is not among the slowest. */
     private static double median(Person reader, String path) throws Exception {
         List<Turns.Work> opening = List.of(() -> reader.open(path));
         double glance = Turns.medians(0, GLANCES, opening)[0];

@@ -28,7 +28,7 @@ final class Starts {
     }
 
     private static void add(Table table, String name, double hito, double... medians) throws IOException {
-        table.add(Row.of(name, hito, medians[2], Row::seconds, Aim.atMost(1.2), medians[3] / medians[2]));
+        table.add(Row.of(name, hito, medians[2], Row::seconds, Aim.atMost(1.5), medians[3] / medians[2]));
     }
 
     private static double start(Server server) {

@@ -32,6 +32,10 @@ final class Table {
         write();
     }
 
+    List<String> missed() {
+        return rows.stream().filter(row -> !row.met()).map(Row::name).toList();
+    }
+
     private void write() throws IOException {
         Files.createDirectories(file.getParent());
         Files.writeString(file, text());
