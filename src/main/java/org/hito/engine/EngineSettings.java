@@ -2,6 +2,7 @@ package org.hito.engine;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.ibatis.session.Configuration;
 import org.camunda.bpm.engine.ProcessEngineConfiguration;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.impl.interceptor.CommandInterceptor;
@@ -22,11 +23,9 @@ import org.springframework.stereotype.Component;
 class EngineSettings extends AbstractCamundaConfiguration {
 
     private final ListableBeanFactory beans;
-    private final EngineStatements statements;
 
-    EngineSettings(ListableBeanFactory beans, EngineStatements statements) {
+    EngineSettings(ListableBeanFactory beans) {
         this.beans = beans;
-        this.statements = statements;
     }
 
     @Override
@@ -35,12 +34,18 @@ class EngineSettings extends AbstractCamundaConfiguration {
         history(engine);
         doors(engine);
         jobs(engine);
-        statements.giveTo(engine);
     }
 
     @Override
     public void postInit(SpringProcessEngineConfiguration engine) {
         ModelReader.giveTo(engine);
+        releaseSqlFragments(engine.getSqlSessionFactory().getConfiguration());
+    }
+
+    /** The shared SQL fragments keep whole XML documents in memory, and are not needed once all statements are built. */
+    private static void releaseSqlFragments(Configuration statements) {
+        statements.getMappedStatementNames();
+        statements.getSqlFragments().clear();
     }
 
     private static void parts(ProcessEngineConfigurationImpl engine) {

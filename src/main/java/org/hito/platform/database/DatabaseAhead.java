@@ -1,14 +1,13 @@
 package org.hito.platform.database;
 
 import java.nio.file.Path;
-import org.hito.platform.startup.ClassesAhead;
 import org.hito.platform.startup.DemoByDefault;
 import org.springframework.boot.context.event.ApplicationFailedEvent;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Begins with the embedded database, where there is to be one, while Spring still reads its configuration, and with classes after it. */
+/** Starts the embedded database, if one is used, while Spring still reads its configuration. */
 public class DatabaseAhead implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
     /** Of a lambda Spring does not know what it listens to, and finds out by an exception for every event and request. */
@@ -23,7 +22,7 @@ public class DatabaseAhead implements ApplicationContextInitializer<Configurable
     public void initialize(ConfigurableApplicationContext context) {
         String folder = context.getEnvironment().getProperty("hito.data-dir");
         if (folder != null && !DemoByDefault.namesDatabase(context.getEnvironment())) {
-            StartingDatabase database = StartingDatabase.begin(Path.of(folder), ClassesAhead::begin);
+            StartingDatabase database = StartingDatabase.begin(Path.of(folder));
             context.getBeanFactory().registerSingleton("startingDatabase", database);
             context.addApplicationListener(new Abandon(database));
         } else if (folder != null) {

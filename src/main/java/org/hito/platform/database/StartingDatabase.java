@@ -14,13 +14,8 @@ final class StartingDatabase {
         this.start = start;
     }
 
-    /** @param afterwards what comes once the database runs, and no longer needs the other core */
-    static StartingDatabase begin(Path dataDirectory, Runnable afterwards) {
-        FutureTask<EmbeddedDatabase> start = new FutureTask<>(() -> {
-            EmbeddedDatabase database = EmbeddedDatabase.open(dataDirectory);
-            afterwards.run();
-            return database;
-        });
+    static StartingDatabase begin(Path dataDirectory) {
+        FutureTask<EmbeddedDatabase> start = new FutureTask<>(() -> EmbeddedDatabase.open(dataDirectory));
         new Thread(start, "embedded-database").start();
         return new StartingDatabase(start);
     }
