@@ -31,7 +31,7 @@ class FormatTenIT extends ReleasedData {
 
     @Override
     int kindsOfOpenTasks() {
-        return 30;
+        return 34;
     }
 
     @Test
