@@ -429,17 +429,25 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Maven cannot activate a profile by goal, so the requested goals are passed to the next step as a property -->
-            <id>requested-goals</id>
+            <!-- Decides how much is compiled and checked, because Maven cannot activate a profile by goal. CONTRIBUTING.md has the
+                 table. A profile may set hito.checked and hito.rebuild itself. -->
+            <id>build-mode</id>
             <phase>validate</phase>
             <goals>
-              <goal>regex-property</goal>
+              <goal>bsh-property</goal>
             </goals>
             <configuration>
-              <name>hito.goals</name>
-              <value>goals ${session.goals}</value>
-              <regex>^goals \[(.*)]$</regex>
-              <replacement>$1</replacement>
+              <source><![CDATA[
+                goals = String.valueOf(session.getGoals());
+                set = project.getProperties();
+                checked = "true".equals(set.getProperty("hito.checked", "" + goals.matches(".*\\b(verify|install|deploy)\\b.*")));
+                runOnly = goals.matches("\\[(clean, )?\\S*spring-boot\\S*:run]");
+                noTests = "true".equals(session.getUserProperties().getProperty("maven.test.skip"));
+                set.putIfAbsent("hito.rebuild", "" + goals.matches(".*\\b(package|verify|install|deploy)\\b.*"));
+                set.setProperty("hito.checked", "" + checked);
+                set.setProperty("hito.unchecked", "" + !checked);
+                set.setProperty("hito.skipUncheckedTests", "" + (checked || runOnly || noTests));
+              ]]></source>
             </configuration>
           </execution>
         </executions>
@@ -449,32 +457,14 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Decides how much is compiled and checked; CONTRIBUTING.md has the table. A profile may set these properties first. -->
-            <id>build-mode</id>
+            <id>stale-classes</id>
             <phase>initialize</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
-              <exportAntProperties>true</exportAntProperties>
               <target>
-                <condition property="hito.checked" else="false">
-                  <matches string="${hito.goals}" pattern="\b(verify|install|deploy)\b"/>
-                </condition>
-                <condition property="hito.unchecked" else="false">
-                  <isfalse value="${hito.checked}"/>
-                </condition>
-                <condition property="hito.rebuild" else="false">
-                  <matches string="${hito.goals}" pattern="\b(package|verify|install|deploy)\b"/>
-                </condition>
-                <condition property="hito.skipUncheckedTests" else="false">
-                  <or>
-                    <istrue value="${hito.checked}"/>
-                    <istrue value="${maven.test.skip}"/>
-                    <matches string="${hito.goals}" pattern="^(clean, )?\S*spring-boot\S*:run$"/>
-                  </or>
-                </condition>
-                <fail message="The linter of mvn verify (Error Prone) does not run on JDK 27 or newer. Set JAVA_HOME to JDK 17 or 25; mvn spring-boot:run, test and package do not use it.">
+                <fail message="The linter of mvn verify (Error Prone) does not run on JDK 27 or newer. Set JAVA_HOME to JDK 17; mvn spring-boot:run, test and package do not use it.">
                   <condition>
                     <and>
                       <istrue value="${hito.checked}"/>
