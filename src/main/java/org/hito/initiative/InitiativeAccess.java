@@ -115,6 +115,11 @@ public class InitiativeAccess {
                 .param("person", person.id());
     }
 
+    /** Like {@link #bind}, but seats do not count: only the team and auditors pass the conditions. */
+    public StatementSpec bindAtWork(StatementSpec statement) {
+        return bind(statement).param("bodies", new UUID[0]);
+    }
+
     /** The initiative, if the acting person sees more than its name. */
     public Initiative visible(UUID id) {
         return past.there("initiative", "id", id, () -> seen(id));

@@ -3,10 +3,13 @@ package org.hito.actor.register;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.hito.form.FormOption;
 import org.hito.identity.People;
+import org.hito.identity.Role;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeStatus;
@@ -73,6 +76,16 @@ public class TeamAccess {
         if (!access.seesMoreThanName(initiatives.get(id))) {
             throw new NotFound(problem);
         }
+    }
+
+    /** Those of the initiatives whose confidential records the acting person may read, as a team member or an auditor. */
+    public Set<UUID> confidentialIn(Set<UUID> ids) {
+        if (ids.isEmpty() || people.current().has(Role.AUDITOR)) {
+            return ids;
+        }
+        return team.membershipsOf(people.current().id(), ids).stream()
+                .map(Team.Member::initiative)
+                .collect(Collectors.toSet());
     }
 
     /**

@@ -16,7 +16,7 @@ import org.hito.platform.past.Past;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What firms owe and paid for services of the initiatives that the acting person sees. */
+/** What firms owe and paid for services. Only the team and auditors read single charges; councils and advisers see totals. */
 @Component
 public class ChargeList implements ServiceIncome {
 
@@ -52,7 +52,9 @@ public class ChargeList implements ServiceIncome {
 
     private Charge known(UUID id) {
         Charge charge = table.find(id).orElseThrow(() -> new NotFound(NOT_FOUND));
-        access.mustSee(charge.initiative(), NOT_FOUND);
+        if (access.confidentialIn(Set.of(charge.initiative())).isEmpty()) {
+            throw new NotFound(NOT_FOUND);
+        }
         return charge;
     }
 
@@ -92,9 +94,15 @@ public class ChargeList implements ServiceIncome {
         return table.sums(seen(filter));
     }
 
+    /** The totals of an initiative that the caller has already checked access to. */
     @Override
     public List<Earned> of(UUID initiative) {
-        return sums(new Filter(initiative, null, Set.of()));
+        return table.sums(new ChargeTable.Filter(initiative, false, null, Set.of()));
+    }
+
+    /** Ids of the files that prove payments in an initiative. */
+    public Set<String> receipts(UUID initiative) {
+        return payments.receipts(initiative);
     }
 
     /**

@@ -78,7 +78,7 @@ class ChargeTable {
      * What is looked for.
      *
      * @param initiative null for all
-     * @param seen only in those that the acting person sees
+     * @param seen only in those whose charges the acting person may read
      * @param firm null for all
      * @param statuses none for all
      */
@@ -185,7 +185,7 @@ class ChargeTable {
     }
 
     private JdbcClient.StatementSpec filtered(String sql, Filter filter) {
-        return (filter.seen() ? access.bind(asked(sql)) : asked(sql))
+        return (filter.seen() ? access.bindAtWork(asked(sql)) : asked(sql))
                 .param("initiative", filter.initiative())
                 .param("firm", filter.firm())
                 .param("statuses", names(filter.statuses().stream()));

@@ -2,15 +2,15 @@ package org.hito.actor.service;
 
 import java.sql.Timestamp;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
-import org.hito.document.EvidenceOfRecords;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** Rows of what firms paid. */
 @Component
-class PaymentTable implements EvidenceOfRecords {
+class PaymentTable {
 
     private static final Rows<Payment> ROW = Rows.of(Payment.class);
 
@@ -27,16 +27,15 @@ class PaymentTable implements EvidenceOfRecords {
                 .list();
     }
 
-    @Override
-    public boolean names(UUID initiative, UUID document) {
+    Set<String> receipts(UUID initiative) {
         return jdbc.sql(
                         """
-                        SELECT EXISTS (SELECT 1 FROM service_payment p JOIN service_delivery d ON d.id = p.delivery
-                          JOIN cluster_service s ON s.id = d.service WHERE s.initiative = ? AND ? = ANY (p.evidence))
+                        SELECT unnest(p.evidence) FROM service_payment p JOIN service_delivery d ON d.id = p.delivery
+                          JOIN cluster_service s ON s.id = d.service WHERE s.initiative = ?
                         """)
-                .params(initiative, document.toString())
-                .query(Boolean.class)
-                .single();
+                .param(initiative)
+                .query(String.class)
+                .set();
     }
 
     void add(Payment it) {

@@ -82,7 +82,7 @@ class ChargePages {
                 .orElse(null);
         ChargeStatus now = status == null ? ChargeStatus.OVERDUE : Constants.ifNamed(ChargeStatus.values(), status);
         ChargeList.Filter filter = new ChargeList.Filter(of, null, now == null ? Set.of() : Set.of(now));
-        model.addAttribute("of", of == null ? null : access.visible(of));
+        model.addAttribute("of", of == null ? null : access.atWork(of));
         PageOf<Charge> page = charges.page(filter, after, PageLimit.DEFAULT);
         settled.readAhead(page.items().stream().map(Charge::initiative).toList());
         model.addAttribute("page", page);
