@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.hito.actor.service.ChargeList;
 import org.hito.audit.EraseValues;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
@@ -21,16 +24,17 @@ import org.hito.identity.People;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
+import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.PageLimit;
 import org.hito.project.register.ProjectAccess;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Cuts the history of an initiative to what its reader may see. The entry itself stays, so that the chain can be followed;
- * what was entered is left out: drafts for the council, ballots of others while their round is open, papers and
- * ballots of others for whoever is recused. The auditor sees all of it.
+ * Removes from the history of an initiative what its reader may not see, by the {@link ReadRules rule} of each event. The entry
+ * itself stays, so that the chain can be followed. Auditors see everything.
  */
 @Component
 class HistorySight {
@@ -68,8 +72,18 @@ class HistorySight {
             "evidence",
             "project");
     private static final Set<String> OPINION = Set.of("text", "opinion", "grounds");
-    private static final Set<String> BALLOT =
-            Set.of("vote", "grounds", "conditions", "before", "after", "withdrawn", "possible");
+    private static final Set<String> BALLOT = Set.of(
+            "vote",
+            "grounds",
+            "conditions",
+            "before",
+            "after",
+            "withdrawn",
+            "possible",
+            "marked",
+            "chosen",
+            "objection");
+    private static final Set<String> PRICE = Set.of("price", "currency", "payBy");
 
     private static final Set<String> REPEATED = Set.of("values");
     private static final Set<String> SECRET_VOTES = Set.of("secretVotes", "secretGrounds");
@@ -80,6 +94,7 @@ class HistorySight {
     private final RoundAccess roundAccess;
     private final ProjectAccess projects;
     private final People people;
+    private final ChargeList charges;
 
     HistorySight(
             History history,
@@ -87,13 +102,15 @@ class HistorySight {
             RoundList rounds,
             RoundAccess roundAccess,
             ProjectAccess projects,
-            People people) {
+            People people,
+            ChargeList charges) {
         this.history = history;
         this.access = access;
         this.rounds = rounds;
         this.roundAccess = roundAccess;
         this.projects = projects;
         this.people = people;
+        this.charges = charges;
     }
 
     /**
@@ -103,9 +120,23 @@ class HistorySight {
      * @param closed papers that the reader does not see
      * @param open rounds that still take ballots
      * @param projects that were put before a body of the reader
+     * @param recusedFrom whether the reader is recused from an item
+     * @param receipts ids of the files that prove payments by firms
      */
     record Glance(
-            Sight sight, UUID reader, long submitted, ClosedPapers closed, Set<String> open, Set<String> projects) {
+            Sight sight,
+            UUID reader,
+            long submitted,
+            ClosedPapers closed,
+            Set<String> open,
+            Set<String> projects,
+            Predicate<UUID> recusedFrom,
+            Supplier<Set<String>> receipts) {
+
+        static Glance ofAuditor(UUID reader) {
+            return new Glance(
+                    Sight.AUDIT, reader, Long.MAX_VALUE, ClosedPapers.NONE, Set.of(), Set.of(), item -> false, Set::of);
+        }
 
         HistoryEntry cut(HistoryEntry entry) {
             Map<String, @Nullable Object> data = entry.data();
@@ -116,11 +147,33 @@ class HistorySight {
                 // it repeats what another entry says, which this reader may not see
                 return without(entry, data, REPEATED);
             }
-            if (entry.event().startsWith("council.ballot") || entry.event().startsWith("council.recusal-")) {
-                String round = String.valueOf(data.get("round"));
-                boolean secret = (open.contains(round) || closed.coverRound(round)) && !reader.equals(entry.actor());
-                return secret ? without(entry, data, BALLOT) : entry;
+            return switch (ReadRules.of(entry)) {
+                case AUDITORS, FORM -> ReadRules.withheld(entry);
+                case TEAM -> sight == Sight.TEAM ? entry : ReadRules.withheld(entry);
+                case DELIVERY -> sight == Sight.TEAM ? entry : without(entry, data, PRICE);
+                case BALLOT -> ballotIsHidden(entry, data) ? without(entry, data, BALLOT) : entry;
+                case UNLESS_RECUSED -> isRecused(data) ? ReadRules.withheld(entry) : withoutDrafts(entry, data);
+                case READERS -> withoutDrafts(entry, data);
+            };
+        }
+
+        private boolean ballotIsHidden(HistoryEntry entry, Map<String, @Nullable Object> data) {
+            String round = String.valueOf(data.get("round"));
+            return (open.contains(round) || closed.coverRound(round)) && !reader.equals(entry.actor());
+        }
+
+        private boolean isRecused(Map<String, @Nullable Object> data) {
+            if (sight != Sight.BODY) {
+                return false;
             }
+            return data.containsKey("round")
+                    ? closed.coverRound(String.valueOf(data.get("round")))
+                    : Ids.find(String.valueOf(data.get("item")))
+                            .filter(recusedFrom)
+                            .isPresent();
+        }
+
+        private HistoryEntry withoutDrafts(HistoryEntry entry, Map<String, @Nullable Object> data) {
             if (data.containsKey("secretVotes") && closed.coverRound(String.valueOf(data.get("round")))) {
                 return without(entry, data, SECRET_VOTES);
             }
@@ -132,8 +185,15 @@ class HistorySight {
                 // what is before the council is read on the sheet that was frozen for it
                 return without(entry, data, PROJECT);
             }
-            boolean draft = sight == Sight.BODY && (entry.seq() > submitted || closed.cover(entry.at()));
+            boolean draft = sight == Sight.BODY
+                    && (entry.seq() > submitted || closed.cover(entry.at()) || isReceipt(entry, data));
             return draft ? without(entry, data, drafted(entry.event())) : entry;
+        }
+
+        /** The name of a receipt often says who paid. */
+        private boolean isReceipt(HistoryEntry entry, Map<String, @Nullable Object> data) {
+            return entry.event().startsWith("document.")
+                    && receipts.get().contains(String.valueOf(data.get("document")));
         }
 
         private static Set<String> drafted(String event) {
@@ -186,7 +246,7 @@ class HistorySight {
             throw new NotAllowed("problem.history-not-visible");
         }
         if (sight == Sight.AUDIT) {
-            return new Glance(sight, reader, Long.MAX_VALUE, ClosedPapers.NONE, Set.of(), Set.of());
+            return Glance.ofAuditor(reader);
         }
         Set<String> open = rounds
                 .page(new RoundList.Filter(initiative.id(), null, RoundStatus.OPEN), null, PageLimit.DEFAULT)
@@ -199,7 +259,8 @@ class HistorySight {
         Set<String> shown = sight == Sight.BODY
                 ? projects.shown().stream().map(UUID::toString).collect(Collectors.toUnmodifiableSet())
                 : Set.of();
-        return new Glance(sight, reader, submitted, closed, open, shown);
+        return new Glance(
+                sight, reader, submitted, closed, open, shown, this::isRecusedFrom, receipts(initiative.id()));
     }
 
     /** The same of several at once, by their ids. */
@@ -210,11 +271,7 @@ class HistorySight {
             throw new NotAllowed("problem.history-not-visible");
         }
         if (sights.values().stream().allMatch(it -> it == Sight.AUDIT)) {
-            return several.stream()
-                    .collect(Collectors.toMap(
-                            Initiative::id,
-                            it -> new Glance(
-                                    Sight.AUDIT, reader, Long.MAX_VALUE, ClosedPapers.NONE, Set.of(), Set.of())));
+            return several.stream().collect(Collectors.toMap(Initiative::id, it -> Glance.ofAuditor(reader)));
         }
         Set<String> open = rounds.openIn(sights.keySet()).stream()
                 .map(it -> it.id().toString())
@@ -235,7 +292,30 @@ class HistorySight {
                                 submitted.getOrDefault(Stream.initiative(id).name(), 0L),
                                 closed.getOrDefault(id, ClosedPapers.NONE),
                                 open,
-                                shown)));
+                                shown,
+                                this::isRecusedFrom,
+                                receipts(id))));
+    }
+
+    private boolean isRecusedFrom(UUID item) {
+        return !roundAccess.recusedFrom(List.of(item)).isEmpty();
+    }
+
+    /** Loaded only when a council member reads an entry about a file. */
+    private Supplier<Set<String>> receipts(UUID initiative) {
+        return SingletonSupplier.of(() -> charges.receipts(initiative));
+    }
+
+    /** For somebody who works on a project without being in the team: no confidential entries, and no opinions of advisers. */
+    static HistoryEntry outsideTheTeam(HistoryEntry entry) {
+        Map<String, @Nullable Object> data = entry.data();
+        if (data == null) {
+            return entry;
+        }
+        if (ReadRules.of(entry) != ReadRules.Rule.READERS) {
+            return ReadRules.withheld(entry);
+        }
+        return entry.event().equals("council.opinion-given") ? Glance.without(entry, data, OPINION) : entry;
     }
 
     /** Whether the reader may see what was entered at that moment: members of the council, once it lies before them. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
@@ -138,8 +139,14 @@ public class InitiativeHistory {
     /** Entries that the acting person reads with all that was entered, for whoever hands them on. */
     @Transactional(readOnly = true)
     public Predicate<HistoryEntry> whole(UUID id) {
-        HistorySight.Glance glance = sight.on(access.visible(id));
-        return entry -> glance.cut(entry).equals(entry);
+        UnaryOperator<HistoryEntry> readable = readable(id);
+        return entry -> readable.apply(entry).equals(entry);
+    }
+
+    /** Removes from an entry of this initiative what the acting person may not read. */
+    @Transactional(readOnly = true)
+    public UnaryOperator<HistoryEntry> readable(UUID id) {
+        return sight.on(access.visible(id))::cut;
     }
 
     /** Names of those who have entries, for a choice. */

@@ -53,7 +53,8 @@ public class ProjectHistory {
         Map<String, String> things = new HashMap<>(Map.of(id.toString(), "project"));
         if (!access.seesWorkOf(initiative)) {
             return history.about(Stream.initiative(initiative), things, newestFirst, after, limit)
-                    .with(sentences::toldInProject);
+                    .with(found -> sentences.toldInProject(
+                            found.stream().map(HistorySight::outsideTheTeam).toList()));
         }
         // entries of a vote name neither the project nor, after the first one, what was asked
         PageOf.all(from -> rounds.page(new RoundList.Filter(initiative, null, null), from, PageLimit.MAX))

@@ -201,6 +201,12 @@ public class TrailSentences {
 
     /** What its reader may not see is told by a sentence without it. */
     private static String key(HistoryEntry entry, Map<String, @Nullable Object> data, Map<String, String> told) {
+        if (data.containsKey(ReadRules.WITHHELD)) {
+            return "history.withheld";
+        }
+        if (entry.event().startsWith("council.choice-") && !data.containsKey("chosen")) {
+            return "trail.council.ballot-cast.secret";
+        }
         if (data.isEmpty() && OF_PROJECTS.stream().anyMatch(entry.event()::startsWith)) {
             return "trail.project.unseen";
         }

@@ -224,11 +224,36 @@ class ChargeTest {
         send(404, get("/api/forms/record-payment"), null);
 
         UUID chair = scene.chair(stage);
-        by(200, chair, get("/api/charges/" + charge), null);
-        by(404, chair, get("/api/documents/" + receipt), null);
+        by(404, chair, get("/api/charges/" + charge), null);
         send(200, payments(charge), payment("1", receipt));
-        by(200, chair, get("/api/documents/" + receipt), null);
+        by(200, auditor, get("/api/documents/" + receipt), null);
         by(404, stranger, get("/api/documents/" + receipt), null);
+    }
+
+    @Test
+    void councilsAndAdvisersSeeTotalsButNotWhoOwesWhat() {
+        String charge = delivered("CHARGED", "");
+        String receipt = scene.upload(stage);
+        send(200, payments(charge), payment("400", receipt));
+        scene.workUntilNothingWaits(stage);
+        String initiative = "/api/initiatives/" + stage.initiative();
+
+        assertThat(send(200, get("/api/service-deliveries/" + charge), null)).contains("payBy");
+        for (UUID outsider : List.of(scene.chair(stage), scene.adviser(stage))) {
+            assertThat(by(200, outsider, get("/api/charges"), null)).doesNotContain(charge);
+            by(404, outsider, get("/api/charges/" + charge), null);
+            by(404, outsider, get("/api/documents/" + receipt), null);
+            for (String deliveries : List.of("/api/service-deliveries", "/api/service-deliveries/" + charge)) {
+                assertThat(by(200, outsider, get(deliveries), null))
+                        .contains(charge)
+                        .doesNotContain("payBy");
+            }
+            assertThat(number(by(200, outsider, get(initiative + "/funding"), null), "$.services[0].overdue"))
+                    .isEqualByComparingTo("600");
+        }
+        assertThat(by(200, scene.chair(stage), get(initiative + "/history?limit=200"), null))
+                .contains("actor.service-paid", "initiative.milestone-submitted")
+                .doesNotContain("payBy", "\"payment\"", "\"document\":\"" + receipt);
     }
 
     @Test
