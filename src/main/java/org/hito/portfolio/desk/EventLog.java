@@ -3,6 +3,8 @@ package org.hito.portfolio.desk;
 import java.io.Writer;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,15 +14,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.hito.audit.HistoryEntry;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
 import org.hito.portfolio.InitiativeHistory;
-import org.hito.portfolio.InitiativeHistory.Filter;
-import org.hito.portfolio.InitiativeHistory.Told;
+import org.hito.portfolio.TrailDesk;
 import org.hito.portfolio.TrailNames;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -36,6 +37,10 @@ import tools.jackson.databind.json.JsonMapper;
 public class EventLog {
 
     private static final String PERSON = "person";
+
+    /** OCEL requires seconds, and pm4py ignores offsets, so every time is UTC and has the same length. */
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
     /** What an id in the data of an entry stands for, by its key. */
     private static final Map<String, String> THINGS = Map.ofEntries(
@@ -68,19 +73,22 @@ public class EventLog {
     /** @param since time of the first event about it */
     private record Thing(String type, String id, Instant since) {}
 
-    private final TrailSearch search;
+    private final TrailDesk desk;
+    private final EntriesInOrder inOrder;
     private final InitiativeHistory history;
     private final TrailNames names;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
 
     EventLog(
-            TrailSearch search,
+            TrailDesk desk,
+            EntriesInOrder inOrder,
             InitiativeHistory history,
             TrailNames names,
             CommunityCalendar calendar,
             JsonMapper json) {
-        this.search = search;
+        this.desk = desk;
+        this.inOrder = inOrder;
         this.history = history;
         this.names = names;
         this.calendar = calendar;
@@ -89,7 +97,7 @@ public class EventLog {
 
     /** Refuses before the first byte. */
     public void mayRead(Asked asked) {
-        page(asked, null, 1);
+        readable(asked);
     }
 
     public void write(Asked asked, Writer to) {
@@ -112,17 +120,25 @@ public class EventLog {
         out.flush();
     }
 
+    /** Oldest first, because pm4py orders events of the same time as the file does. */
     private Stream<HistoryEntry> entries(Asked asked) {
-        return PageOf.all(after -> page(asked, after, PageLimit.MAX))
-                .map(Told::entry)
-                .filter(it -> asked.from == null || !it.at().isBefore(calendar.startOf(asked.from)))
-                .filter(it -> asked.to == null || it.at().isBefore(calendar.startOf(asked.to.plusDays(1))));
+        UnaryOperator<HistoryEntry> readable = readable(asked);
+        return inOrder.of(new EntriesInOrder.Range(
+                        asked.initiative == null
+                                ? null
+                                : org.hito.audit.Stream.initiative(asked.initiative)
+                                        .name(),
+                        asked.from == null ? null : calendar.startOf(asked.from),
+                        asked.to == null ? null : calendar.startOf(asked.to.plusDays(1))))
+                .map(readable);
     }
 
-    private PageOf<Told> page(Asked asked, @Nullable String after, int limit) {
-        return asked.initiative == null
-                ? search.page(new TrailSearch.Asked(null, null, null, asked.from, asked.to, false, null), after, limit)
-                : history.page(asked.initiative, Filter.OLDEST_FIRST, after, limit);
+    private UnaryOperator<HistoryEntry> readable(Asked asked) {
+        if (asked.initiative != null) {
+            return history.readable(asked.initiative);
+        }
+        desk.mustAudit();
+        return UnaryOperator.identity();
     }
 
     private void event(
@@ -231,7 +247,7 @@ public class EventLog {
         out.writeEndObject();
     }
 
-    private String time(Instant at) {
-        return calendar.at(at).toString();
+    private static String time(Instant at) {
+        return TIME.format(at);
     }
 }

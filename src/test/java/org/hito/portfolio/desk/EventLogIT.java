@@ -5,7 +5,6 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,8 +48,6 @@ class EventLogIT {
                 .filter(it -> it.path("relationships")
                         .valueStream()
                         .anyMatch(to -> to.path("objectId").asString().equals("initiative:" + stage.initiative())))
-                .sorted(Comparator.comparing(
-                        it -> OffsetDateTime.parse(it.path("time").asString())))
                 .map(it -> it.path("type").asString())
                 .toList();
         assertThat(life)
@@ -78,7 +75,7 @@ class EventLogIT {
                 .andExpect(it -> assertThat(it.getResponse().getStatus()).isEqualTo(404));
     }
 
-    /** Every type is declared with its attributes, every relation leads somewhere, and every time has its offset. */
+    /** Every type is declared with its attributes, every relation leads somewhere, and times are UTC with seconds, oldest first. */
     private static void mustKeepTheRules(JsonNode log) {
         for (String kind : List.of("event", "object")) {
             Map<String, Set<String>> types = log.path(kind + "Types")
@@ -94,6 +91,15 @@ class EventLogIT {
                 .map(it -> it.path("id").asString())
                 .collect(Collectors.toSet());
         assertThat(objects).hasSize(log.path("objects").size());
+        assertThat(log.path("events").valueStream().map(it -> it.path("id").asString()))
+                .doesNotHaveDuplicates();
+        assertThat(log.path("events")
+                        .valueStream()
+                        .map(it -> it.path("time").asString())
+                        .toList())
+                .isNotEmpty()
+                .isSorted()
+                .allMatch(it -> it.matches("[\\d-]{10}T\\d\\d:\\d\\d:\\d\\d\\.\\d{3}Z"));
         assertThat(log.path("events")).isNotEmpty().allSatisfy(it -> {
             assertThat(OffsetDateTime.parse(it.path("time").asString())).isNotNull();
             assertThat(it.path("relationships").valueStream().map(to -> to.path("objectId")
