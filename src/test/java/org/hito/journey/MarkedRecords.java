@@ -1,0 +1,145 @@
+package org.hito.journey;
+
+import java.time.Clock;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.JdbcTemplate;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Creates one confidential record of each kind as the director, each with a mark of its own in its text fields. */
+final class MarkedRecords {
+
+    static final String MARK = "zqxmarca";
+
+    private static final Clock CLOCK = Clock.system(ZoneId.of("America/Bogota"));
+
+    /** The marks that were stored. */
+    final Set<String> marks = new TreeSet<>();
+
+    /** The ids of the records, by the first segment of their paths. */
+    final Map<String, List<String>> ids = new HashMap<>();
+
+    private final ApiClient client;
+    private final JdbcTemplate jdbc;
+    private final String initiative;
+    private final String path;
+
+    MarkedRecords(ApiClient client, JdbcTemplate jdbc, String initiative) {
+        this.client = client;
+        this.jdbc = jdbc;
+        this.initiative = initiative;
+        this.path = "/api/initiatives/" + initiative;
+        ids.put("initiatives", List.of(initiative));
+    }
+
+    void create() {
+        String need = keep("needs", submit("record-need", null, path + "/needs", Map.of(), "what"));
+        submit("answer-need", need, "/api/needs/" + need + "/answer", Map.of(), "words");
+        submit("record-market-step", null, path + "/markets", Map.of(), "evidence");
+        keep("anchors", submit("name-anchor", null, path + "/anchors", Map.of(), "what"));
+        encounter();
+        charge();
+        contact();
+    }
+
+    private void encounter() {
+        String today = LocalDate.now(CLOCK).toString();
+        String id = keep(
+                "encounters",
+                submit(
+                        "convene-encounter",
+                        null,
+                        path + "/encounters",
+                        Map.of("firstDay", today, "lastDay", today),
+                        "name",
+                        "purpose",
+                        "place",
+                        "agenda"));
+        String encounter = "/api/encounters/" + id;
+        submit("agree-contact", id, encounter + "/contacts", Map.of(), "other", "agreed");
+        submit("record-deal", id, encounter + "/deals", Map.of(), "buyer", "what");
+        keep(
+                "agreed-contacts",
+                jdbc.queryForObject(
+                        "SELECT id::text FROM encounter_contact WHERE encounter = ?::uuid", String.class, id));
+        String deal = keep(
+                "deals",
+                jdbc.queryForObject("SELECT id::text FROM encounter_deal WHERE encounter = ?::uuid", String.class, id));
+        submit("correct-deal", deal, "/api/deals/" + deal + "/correction", Map.of(), "what", "grounds");
+    }
+
+    private void charge() {
+        String service = submit("register-service", null, "/api/services", Map.of("charging", "CHARGED", "price", 900));
+        String id = keep(
+                "charges",
+                submit(
+                        "deliver-service",
+                        service,
+                        "/api/service-deliveries",
+                        Map.of("service", service, "evidence", List.of())));
+        keep("services", service);
+        keep("service-deliveries", id);
+        String charge = "/api/charges/" + id;
+        String receipt = keep(
+                "documents",
+                client.upload("director", initiative, mark("receipt") + ".pdf", ApiClient.PDF)
+                        .must(201)
+                        .body()
+                        .path("id")
+                        .asString());
+        submit("record-payment", id, charge + "/payments", Map.of("amount", 100, "evidence", List.of(receipt)));
+        submit("correct-charge", id, charge + "/correction", Map.of("amount", 800), "grounds");
+        submit("write-off-charge", id, charge + "/write-off", Map.of(), "grounds");
+    }
+
+    private void contact() {
+        String firm = keep(
+                "actors",
+                jdbc.queryForObject(
+                        "SELECT organisation::text FROM service_delivery WHERE id = ?::uuid",
+                        String.class,
+                        ids.get("charges").get(0)));
+        keep(
+                "contacts",
+                submit(
+                        "record-contact",
+                        firm,
+                        "/api/actors/" + firm + "/contacts",
+                        Map.of("mail", "contacto@example.org"),
+                        "name"));
+    }
+
+    /** @param about the record that the form belongs to, or null for the initiative */
+    private String submit(String form, String about, String to, Map<String, Object> answers, String... marked) {
+        Map<String, JsonNode> told = new HashMap<>();
+        answers.forEach((key, value) -> told.put(key, JsonMapper.shared().valueToTree(value)));
+        Stream.of(marked).forEach(key -> told.put(key, JsonMapper.shared().valueToTree(mark(form + key))));
+        JsonNode schema = client.get(
+                        "director",
+                        "/api/forms/" + form + (about == null ? "?initiative=" + initiative : "?about=" + about))
+                .must(200)
+                .body();
+        ObjectNode data = new SchemaFiller(() -> "", told, CLOCK).fill(schema);
+        ApiClient.Answer answer = client.post("director", to, Map.of("data", data));
+        return answer.must(answer.status() == 200 ? 200 : 201).body().path("id").asString();
+    }
+
+    private String mark(String kind) {
+        String mark = MARK + kind.replace("-", "");
+        marks.add(mark);
+        return mark;
+    }
+
+    private String keep(String kind, String id) {
+        ids.put(kind, List.of(id));
+        return id;
+    }
+}

@@ -1,0 +1,175 @@
+package org.hito.journey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.web.bind.annotation.RequestMethod;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
+import tools.jackson.databind.JsonNode;
+
+/** The path of every GET route, filled with ids from the database. */
+final class ReadablePaths {
+
+    /** In the place of a variable that this test knows nothing for: what is not there must not fail either. */
+    private static final String UNKNOWN = new UUID(0, 0).toString();
+
+    private final RequestMappingHandlerMapping mappings;
+    private final JdbcTemplate jdbc;
+    private final ApiClient client;
+    private final int each;
+    private final Map<String, List<String>> chosen;
+
+    /**
+     * @param each how many records of a kind to use
+     * @param chosen the ids to use instead, by the first segment of the path
+     */
+    ReadablePaths(
+            RequestMappingHandlerMapping mappings,
+            JdbcTemplate jdbc,
+            ApiClient client,
+            int each,
+            Map<String, List<String>> chosen) {
+        this.mappings = mappings;
+        this.jdbc = jdbc;
+        this.client = client;
+        this.each = each;
+        this.chosen = chosen;
+    }
+
+    /** Every GET with every known thing in the place of its variables. */
+    Set<String> all() {
+        Set<String> paths = new TreeSet<>();
+        mappings.getHandlerMethods().keySet().stream()
+                .filter(it -> it.getMethodsCondition().getMethods().contains(RequestMethod.GET))
+                .flatMap(it -> it.getPatternValues().stream())
+                .filter(it -> !it.startsWith("/v3/") && !it.startsWith("/swagger"))
+                // papers that programs are given too, by the same class
+                .filter(it -> !it.matches("/(?!api/).*(proof\\.zip|dossier\\.pdf)"))
+                .forEach(it -> paths.addAll(filled(it)));
+        assertThat(paths).hasSizeGreaterThan(200);
+        return paths;
+    }
+
+    private List<String> filled(String pattern) {
+        if (pattern.contains("/diagram/{process}")) {
+            return things("initiatives").stream()
+                    .flatMap(it -> steps(it, pattern).stream())
+                    .toList();
+        }
+        if (!pattern.contains("{")) {
+            return List.of(pattern);
+        }
+        String first = pattern.replaceFirst("^/api", "").split("/")[1];
+        List<String> filled = new ArrayList<>();
+        for (String id : things(first)) {
+            String path = pattern.replaceFirst("\\{[^}]+}", id);
+            if (path.contains("{seq}")) {
+                (id.equals("system") ? List.of("1", "2") : entries(id))
+                        .forEach(it -> filled.add(path.replace("{seq}", it)));
+            } else {
+                filled.add(path);
+            }
+        }
+        // what prints all papers of its thing does so alike for each
+        int most = pattern.matches(".*(proof\\.zip|dossier\\.pdf|history\\.(csv|json))") ? 1 : filled.size();
+        return filled.stream()
+                .limit(most)
+                .map(it -> it.replaceAll("\\{[^}]+}", UNKNOWN))
+                .toList();
+    }
+
+    private List<String> things(String kind) {
+        if (chosen.containsKey(kind)) {
+            return chosen.get(kind);
+        }
+        return switch (kind) {
+            case "initiatives" -> initiatives();
+            case "actors" -> ids("SELECT id::text FROM organisation ORDER BY name_key");
+            case "contacts" -> ids("SELECT id::text FROM actor_contact");
+            case "enrolments" -> ids("SELECT id::text FROM enrolment");
+            case "conditions" -> ids("SELECT id::text FROM council_condition");
+            case "charges" -> ids("SELECT delivery::text FROM service_payment ORDER BY recorded_at, id");
+            case "contributions" -> ids("SELECT id::text FROM contribution ORDER BY promised_at, id");
+            case "representations" -> ids("SELECT DISTINCT id::text FROM operation_representation");
+            case "commitments" -> ids("SELECT id::text FROM actor_commitment ORDER BY position");
+            case "anchors" -> ids("SELECT DISTINCT id::text FROM business_anchor");
+            case "networks" -> ids("SELECT id::text FROM business_network ORDER BY at, id");
+            case "needs" -> ids("SELECT id::text FROM business_need ORDER BY at, id");
+            case "deals" -> ids("SELECT id::text FROM encounter_deal ORDER BY at, id");
+            case "agreed-contacts" -> ids("SELECT id::text FROM encounter_contact ORDER BY at, id");
+            case "encounters" -> ids("SELECT id::text FROM encounter ORDER BY at, id");
+            case "services" -> ids("SELECT id::text FROM cluster_service ORDER BY registered_at, id");
+            case "service-deliveries" -> ids("SELECT id::text FROM service_delivery ORDER BY recorded_at, id");
+            case "service-overrides" -> ids("SELECT id::text FROM service_override ORDER BY requested_at, id");
+            case "indicators" -> ids("SELECT id::text FROM results_indicator ORDER BY name, id");
+            case "rounds", "decisions" -> ids("SELECT id::text FROM council_round");
+            case "bodies" -> ids("SELECT id::text FROM council_body");
+            case "sessions" -> ids("SELECT id::text FROM council_session");
+            case "minutes" -> ids("SELECT id::text FROM council_minutes");
+            case "groups" -> ids("SELECT id::text FROM project_group ORDER BY theme");
+            case "projects" -> ids("SELECT id::text FROM project ORDER BY reference");
+            case "people" -> ids("SELECT id::text FROM person ORDER BY username");
+            case "documents" -> ids("SELECT id::text FROM document ORDER BY uploaded_at");
+            case "tasks" -> ids("SELECT id FROM inbox_task ORDER BY state DESC, id");
+            case "forms" -> List.of("register-initiative", "vote-on-milestone", "nothing");
+            case "audit" -> List.of("system", "nothing");
+            case "models" -> ids("SELECT DISTINCT key_ FROM act_re_procdef");
+            case "incidents" -> ids("SELECT id_ FROM act_ru_job WHERE retries_ = 0");
+            case "mails" -> ids("SELECT id::text FROM notification_mail");
+            default -> List.of(UNKNOWN);
+        };
+    }
+
+    private List<String> initiatives() {
+        return jdbc.queryForList("SELECT id::text FROM initiative WHERE demo ORDER BY name", String.class);
+    }
+
+    private List<String> entries(String initiative) {
+        return ids("SELECT min(seq)::text FROM audit_entry WHERE stream = 'initiative:" + initiative
+                + "' GROUP BY event ORDER BY 1");
+    }
+
+    private List<String> ids(String sql) {
+        return jdbc.queryForList("SELECT * FROM (" + sql + ") AS these LIMIT " + each, String.class);
+    }
+
+    /** Of each model that ran for the initiative the newest process: the others lead to the same pages. */
+    private List<String> steps(String initiative, String pattern) {
+        List<String> paths = new ArrayList<>();
+        Set<String> models = new HashSet<>();
+        walk(
+                client.get("auditor", "/api/initiatives/" + initiative + "/processes")
+                        .must(200)
+                        .body(),
+                node -> {
+                    if (!models.add(node.path("definition").asString())) {
+                        return;
+                    }
+                    String path = pattern.replace("{id}", initiative)
+                            .replace("{process}", node.path("id").asString());
+                    if (path.contains("{element}")) {
+                        Stream.concat(
+                                        node.path("activeElements").valueStream(),
+                                        node.path("finishedElements").valueStream())
+                                .limit(1)
+                                .forEach(it -> paths.add(path.replace("{element}", it.asString())));
+                    } else {
+                        paths.add(path);
+                    }
+                });
+        return paths;
+    }
+
+    private static void walk(JsonNode node, java.util.function.Consumer<JsonNode> visit) {
+        visit.accept(node);
+        node.path("children").forEach(it -> walk(it, visit));
+    }
+}
