@@ -14,6 +14,8 @@ import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -24,6 +26,8 @@ import org.springframework.transaction.annotation.Transactional;
  */
 @Component("arrivalsFromElsewhere")
 public class Arrivals {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Arrivals.class);
 
     private final JoinedAccounts accounts;
     private final RoleRules rules;
@@ -61,6 +65,11 @@ public class Arrivals {
     public Optional<PersonView> of(ProvenAccount account) {
         Optional<JoinedAccounts.Joined> known = accounts.of(account);
         if (known.isEmpty() && !rules.letIn(account)) {
+            if (lacksGroups(account)) {
+                LOG.warn(
+                        "{} sent no groups for a new person who has too many, so no rule admitted them. Administrators can do so at /newcomers.",
+                        providers.name(account.provider()));
+            }
             newcomers.came(account);
             return Optional.empty();
         }
@@ -100,13 +109,26 @@ public class Arrivals {
     }
 
     private void follow(UUID person, UUID joined, ProvenAccount account) {
+        boolean overage = lacksGroups(account);
+        accounts.used(joined, account, overage);
+        if (overage) {
+            LOG.warn(
+                    "{} sent no groups for {}, who has too many, so their roles stay unchanged. See /setup-warnings.",
+                    providers.name(account.provider()),
+                    person(person).username());
+            return;
+        }
         Map<Role, String> before = accounts.roles(joined);
         Map<Role, String> now = rules.roles(account);
         Map<Role, String> held = currentActor.as(Actor.PROCESS, () -> byRule.follow(person, before, now));
         if (!held.equals(before)) {
             accounts.keepRoles(joined, held);
         }
-        accounts.used(joined, account);
+    }
+
+    /** Missing groups must not be read as membership of no group, which would take the person's roles away. */
+    private boolean lacksGroups(ProvenAccount account) {
+        return account.hasGroupOverage() && rules.usesGroups(account.provider());
     }
 
     private PersonView person(UUID id) {

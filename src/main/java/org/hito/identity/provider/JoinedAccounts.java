@@ -75,12 +75,25 @@ class JoinedAccounts {
         jdbc.sql("DELETE FROM person_account WHERE id = :id").param("id", id).update();
     }
 
-    void used(UUID id, ProvenAccount account) {
-        jdbc.sql("UPDATE person_account SET last_at = :now, label = :label WHERE id = :id")
+    void used(UUID id, ProvenAccount account, boolean groupOverage) {
+        jdbc.sql("UPDATE person_account SET last_at = :now, label = :label, group_overage = :overage WHERE id = :id")
+                .param("overage", groupOverage)
                 .param("now", now())
                 .param("label", account.label())
                 .param("id", id)
                 .update();
+    }
+
+    /** Names of the enabled people whose latest sign-in with this provider came without their groups. */
+    List<String> withGroupOverage(String provider) {
+        return jdbc.sql(
+                        """
+                        SELECT p.display_name FROM person_account a JOIN person p ON p.id = a.person
+                        WHERE a.group_overage AND a.provider = :provider AND p.enabled ORDER BY p.display_name
+                        """)
+                .param("provider", provider)
+                .query((row, n) -> row.getString("display_name"))
+                .list();
     }
 
     /** Roles that rules gave because of this account, each with its rule. */

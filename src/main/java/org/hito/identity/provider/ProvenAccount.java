@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record ProvenAccount(String provider, String issuer, String subject, Map<String, Object> claims) {
 
+    static final String GROUPS = "groups";
+
     private static final int LONGEST_NAME = 120;
 
     /** For people to read. */
@@ -47,7 +49,14 @@ public record ProvenAccount(String provider, String issuer, String subject, Map<
         return text("email").orElse(null);
     }
 
-    private Optional<String> text(String claim) {
+    /** Whether the token carries one of the markers that Entra sends instead of the groups of someone who has too many. */
+    boolean hasGroupOverage() {
+        return !claims.containsKey(GROUPS)
+                && ((claims.get("_claim_names") instanceof Map<?, ?> omitted && omitted.containsKey(GROUPS))
+                        || Boolean.parseBoolean(String.valueOf(claims.get("hasgroups"))));
+    }
+
+    Optional<String> text(String claim) {
         return claims.get(claim) instanceof String said && !said.isBlank()
                 ? Optional.of(said.strip())
                 : Optional.empty();

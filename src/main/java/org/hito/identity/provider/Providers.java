@@ -22,8 +22,10 @@ public class Providers implements OtherWaysIn {
 
     private static final String SETTINGS = "spring.security.oauth2.client.";
     private static final String KNOWN_BY_ITSELF = "google";
+    private static final Address NO_ADDRESS = new Address(null, null);
 
     private final Map<String, String> names = new TreeMap<>();
+    private final Map<String, Address> addressOf = new TreeMap<>();
 
     Providers(Environment settings) {
         Map<String, Registration> set = all(settings, SETTINGS + "registration", Registration.class);
@@ -31,6 +33,7 @@ public class Providers implements OtherWaysIn {
             Map<String, Address> addresses = all(settings, SETTINGS + "provider", Address.class);
             set.forEach((id, one) -> {
                 check(id, one, addresses);
+                addressOf.put(id, addresses.getOrDefault(one.provider == null ? id : one.provider, NO_ADDRESS));
                 names.put(id, one.clientName == null ? StringUtils.capitalize(id.replace('-', ' ')) : one.clientName);
             });
         }
@@ -81,6 +84,15 @@ public class Providers implements OtherWaysIn {
     /** As people call it, also one that is not set up any more. */
     public String name(String id) {
         return names.getOrDefault(id, id);
+    }
+
+    AddressTrust trust(String id) {
+        return new AddressTrust(addressOf.getOrDefault(id, NO_ADDRESS).issuerUri);
+    }
+
+    boolean isEntra(String id) {
+        Address address = addressOf.getOrDefault(id, NO_ADDRESS);
+        return AddressTrust.isEntra(address.issuerUri) || AddressTrust.isEntra(address.jwkSetUri);
     }
 
     public void require(String id) {

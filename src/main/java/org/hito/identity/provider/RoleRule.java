@@ -2,7 +2,6 @@ package org.hito.identity.provider;
 
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.hito.identity.Role;
@@ -22,14 +21,19 @@ record RoleRule(@Nullable Role role, String claim, String value) {
 
     private static final String ANY = "*";
 
-    boolean fits(Map<String, Object> claims) {
+    boolean fits(ProvenAccount account, AddressTrust trust) {
         if (claim.equals(MAIL_DOMAIN)) {
-            return Boolean.parseBoolean(String.valueOf(claims.get("email_verified")))
-                    && String.valueOf(claims.get("email"))
-                            .toLowerCase(Locale.ROOT)
-                            .endsWith("@" + value.toLowerCase(Locale.ROOT));
+            return trust.belongsTo(account, value);
         }
-        return said(claims).filter(this::is).isPresent();
+        if (usesAddress()) {
+            return trust.address(account).filter(value::equalsIgnoreCase).isPresent();
+        }
+        return said(account.claims()).filter(this::is).isPresent();
+    }
+
+    /** Whether the rule relies on a mail address, which counts only if the provider vouches for it. */
+    boolean usesAddress() {
+        return claim.equals(MAIL_DOMAIN) || (claim.equals("email") && !value.equals(ANY));
     }
 
     /** A claim whose own name has points, as addresses have, is found too. */

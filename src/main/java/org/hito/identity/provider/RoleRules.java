@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 import org.hito.identity.Role;
 import org.hito.platform.startup.StartupRefused;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -25,6 +27,7 @@ import org.springframework.stereotype.Component;
 @Component
 class RoleRules {
 
+    private static final Logger LOG = LoggerFactory.getLogger(RoleRules.class);
     private static final String SETTING = "hito.identity.roles";
 
     /** In the place of a role: may come in and has none, as members of councils do. */
@@ -40,8 +43,10 @@ class RoleRules {
                             ResolvableType.forClassWithGenerics(List.class, String.class))));
 
     private final Map<String, List<RoleRule>> byProvider = new TreeMap<>();
+    private final Providers providers;
 
     RoleRules(Environment settings, Providers providers) {
+        this.providers = providers;
         read(settings).forEach((provider, roles) -> {
             if (!providers.names().containsKey(provider)) {
                 throw new StartupRefused("%s.%s gives roles to people of a provider that is not set up. Set up: %s."
@@ -57,6 +62,23 @@ class RoleRules {
                     texts.forEach(text -> rules.add(rule(SETTING + "." + provider + "." + role, role, text.strip()))));
             byProvider.put(provider, rules);
         });
+        withoutSingleTenant()
+                .forEach(it -> LOG.warn(
+                        "The mail-domain and email rules of {}.{} match nobody: set the provider's issuer-uri to the address with your Entra tenant id.",
+                        SETTING,
+                        it));
+    }
+
+    /** Ids of the Entra providers that have a mail address rule but accept more than one tenant. */
+    List<String> withoutSingleTenant() {
+        return byProvider.keySet().stream()
+                .filter(it -> providers.isEntra(it) && !providers.trust(it).isSingleTenant())
+                .filter(it -> of(it).anyMatch(RoleRule::usesAddress))
+                .toList();
+    }
+
+    boolean usesGroups(String provider) {
+        return of(provider).anyMatch(it -> it.claim().equals(ProvenAccount.GROUPS));
     }
 
     /** Whether somebody of whom these things are said comes in without having an account. */
@@ -76,7 +98,11 @@ class RoleRules {
     }
 
     private Stream<RoleRule> fitting(ProvenAccount account) {
-        return byProvider.getOrDefault(account.provider(), List.of()).stream().filter(it -> it.fits(account.claims()));
+        return of(account.provider()).filter(it -> it.fits(account, providers.trust(account.provider())));
+    }
+
+    private Stream<RoleRule> of(String provider) {
+        return byProvider.getOrDefault(provider, List.of()).stream();
     }
 
     private static Map<String, Map<String, List<String>>> read(Environment settings) {

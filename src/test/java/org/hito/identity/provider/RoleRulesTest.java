@@ -3,6 +3,7 @@ package org.hito.identity.provider;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.hito.identity.Role;
@@ -15,6 +16,9 @@ import org.springframework.mock.env.MockEnvironment;
 class RoleRulesTest {
 
     private static final String CLIENT = "spring.security.oauth2.client.";
+    private static final String TENANT = "11111111-2222-3333-4444-555555555555";
+    private static final String OTHER_TENANT = "66666666-2222-3333-4444-555555555555";
+    private static final String CONSUMERS = "9188040d-6c67-4c5b-b112-36a304b66dad";
 
     private final MockEnvironment settings = new MockEnvironment()
             .withProperty(CLIENT + "registration.google.client-id", "x")
@@ -43,6 +47,85 @@ class RoleRulesTest {
                 .isFalse();
         assertThat(rules.letIn(said("google", Map.of("email", "ana@bad-example.org", "email_verified", true))))
                 .isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "email=ana@example.org email_verified=true hd=example.org, true",
+        "email=ana@example.org email_verified=true, false",
+        "email=ana@example.org email_verified=true hd=other.example, false",
+        "email=ana@example.org hd=example.org, false",
+        "email=ana@other.example email_verified=true hd=example.org, false"
+    })
+    void googleProvesADomainOnlyWithHd(String claims, boolean admitted) {
+        settings.withProperty("hito.identity.roles.google.none", "mail-domain=example.org");
+
+        assertThat(rules().letIn(token("google", "https://accounts.google.com", claims)))
+                .isEqualTo(admitted);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "email=ana@example.org, true",
+        "preferred_username=Ana@Example.org, true",
+        "email=ana@example.org idp=https://sts.windows.net/" + TENANT + "/, true",
+        "email=ana@other.example, false",
+        "email=ana@example.org xms_edov=false, false",
+        "email=ana@example.org acct=1, false",
+        "email=ana@example.org idp=https://sts.windows.net/" + OTHER_TENANT + "/, false",
+        "email=ana@example.org idp=live.com, false",
+        "email=ana@example.org acct=1 xms_edov=true, true"
+    })
+    void aSingleEntraTenantVouchesForItsMembers(String claims, boolean admitted) {
+        settings.withProperty(CLIENT + "provider.chamber.issuer-uri", entra(TENANT));
+        settings.withProperty("hito.identity.roles.chamber.none", "mail-domain=example.org");
+
+        assertThat(rules().letIn(token("chamber", entra(TENANT), claims))).isEqualTo(admitted);
+        assertThat(rules().letIn(token("chamber", entra(OTHER_TENANT), claims))).isFalse();
+        assertThat(rules().withoutSingleTenant()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "issuer-uri, common, " + TENANT,
+        "issuer-uri, organizations, " + TENANT,
+        "issuer-uri, " + CONSUMERS + ", " + CONSUMERS,
+        "jwk-set-uri, common, " + TENANT
+    })
+    void entraForManyTenantsVouchesForNobodyAndIsReported(String setting, String configured, String tenant) {
+        settings.withProperty(CLIENT + "provider.chamber.issuer-uri", "");
+        settings.withProperty(CLIENT + "provider.chamber." + setting, entra(configured));
+        settings.withProperty("hito.identity.roles.chamber.none", "mail-domain=example.org");
+
+        assertThat(rules().letIn(token("chamber", entra(tenant), "email=ana@example.org email_verified=true")))
+                .isFalse();
+        assertThat(rules().withoutSingleTenant()).containsExactly("chamber");
+    }
+
+    @Test
+    void aRuleForOneAddressNeedsAVerifiedAddressToo() {
+        settings.withProperty("hito.identity.roles.chamber.administrator", "email=ana@example.org");
+
+        assertThat(rules().roles(said("chamber", Map.of("email", "ana@example.org"))))
+                .isEmpty();
+        assertThat(rules().roles(said("chamber", Map.of("email", "ana@example.org", "email_verified", true))))
+                .containsOnlyKeys(Role.ADMINISTRATOR);
+    }
+
+    private RoleRules rules() {
+        return new RoleRules(settings, new Providers(settings));
+    }
+
+    private static String entra(String tenant) {
+        return "https://login.microsoftonline.com/" + tenant + "/v2.0";
+    }
+
+    private static ProvenAccount token(String provider, String issuer, String claims) {
+        Map<String, Object> values = new HashMap<>();
+        for (String claim : claims.split(" ")) {
+            values.put(claim.substring(0, claim.indexOf('=')), claim.substring(claim.indexOf('=') + 1));
+        }
+        return new ProvenAccount(provider, issuer, "1", values);
     }
 
     @ParameterizedTest

@@ -1,0 +1,35 @@
+package org.hito.identity.provider;
+
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/** The cases in which role rules cannot do what the operator meant. The caller checks who may read them. */
+@Component
+public class RoleRuleProblems {
+
+    private final RoleRules rules;
+    private final Providers providers;
+    private final JoinedAccounts accounts;
+
+    RoleRuleProblems(RoleRules rules, Providers providers, JoinedAccounts accounts) {
+        this.rules = rules;
+        this.providers = providers;
+        this.accounts = accounts;
+    }
+
+    /** @param people names of those whose latest sign-in came without their groups */
+    public record GroupOverage(String provider, List<String> people) {}
+
+    /** Names of the Entra providers whose mail address rules match nobody, because they accept more than one tenant. */
+    public List<String> withoutSingleTenant() {
+        return rules.withoutSingleTenant().stream().map(providers::name).toList();
+    }
+
+    public List<GroupOverage> groupOverages() {
+        return providers.names().keySet().stream()
+                .filter(rules::usesGroups)
+                .map(it -> new GroupOverage(providers.name(it), accounts.withGroupOverage(it)))
+                .filter(it -> !it.people().isEmpty())
+                .toList();
+    }
+}
