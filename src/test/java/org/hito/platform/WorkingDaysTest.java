@@ -18,7 +18,7 @@ class WorkingDaysTest {
     private final WorkingDays days =
             new WorkingDays(new CommunityCalendar(new CommunityProfile("Prueba", BOGOTA), Clock.systemUTC()));
 
-    /** The public holidays of 2026 as Law 51 of 1983 has them; Easter is on 5 April. */
+    /** The public holidays of 2026 under Law 51 of 1983 and Law 2578 of 2026; Easter is on 5 April. */
     @Test
     void the_holidays_of_2026_are_those_of_the_law() {
         List<LocalDate> free = LocalDate.of(2026, 1, 1)
@@ -38,6 +38,7 @@ class WorkingDaysTest {
                                 "2026-06-08",
                                 "2026-06-15",
                                 "2026-06-29",
+                                "2026-07-13",
                                 "2026-07-20",
                                 "2026-08-07",
                                 "2026-08-17",
@@ -58,6 +59,15 @@ class WorkingDaysTest {
     @Test
     void a_holiday_that_moves_to_monday_is_no_working_day() {
         assertThat(days.endOfWorkingDay(5, at("2026-11-09T09:00:00-05:00"))).isEqualTo(at("2026-11-17T23:59:59-05:00"));
+    }
+
+    @Test
+    void the_ninth_of_july_is_a_holiday_on_the_following_monday_from_2026_on() {
+        assertThat(days.endOfWorkingDay(5, at("2026-07-08T09:00:00-05:00"))).isEqualTo(at("2026-07-16T23:59:59-05:00"));
+        assertThat(days.isWorkingDay(LocalDate.of(2026, 7, 9))).isTrue();
+        assertThat(days.isWorkingDay(LocalDate.of(2027, 7, 12))).isFalse();
+        assertThat(days.isWorkingDay(LocalDate.of(2028, 7, 10))).isFalse();
+        assertThat(days.isWorkingDay(LocalDate.of(2025, 7, 14))).isTrue();
     }
 
     @Test
