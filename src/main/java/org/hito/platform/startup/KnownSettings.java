@@ -68,7 +68,8 @@ record KnownSettings(SortedSet<String> names) {
             }
             String name = prefix + "." + DataObjectPropertyName.toDashedForm(field.getName());
             Class<?> type = field.getType();
-            boolean many = type.isArray() || Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
+            boolean many =
+                    type.isArray() || Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
             names.add(many ? name + BELOW : name);
             if (type.getName().startsWith("org.hito.") && !type.isEnum()) {
                 addFields(name, type, names);

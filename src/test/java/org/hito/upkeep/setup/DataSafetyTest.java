@@ -28,8 +28,8 @@ class DataSafetyTest {
             })
     void warnsARealInstallationAboutWhatItLacks(String settings, String expected) {
         new ApplicationContextRunner()
-                .withInitializer(
-                        it -> it.getBeanFactory().setConversionService(ApplicationConversionService.getSharedInstance()))
+                .withInitializer(it ->
+                        it.getBeanFactory().setConversionService(ApplicationConversionService.getSharedInstance()))
                 .withPropertyValues(settings.split(" "))
                 .withUserConfiguration(DemoProfile.class, DataSafety.class)
                 .run(context -> {

@@ -44,7 +44,9 @@ class OperatingManualTest {
                     assertThat(allowed.getBoolean(1)).isFalse();
                 }
             }
-            run(superuser, "DROP DATABASE %1$s WITH (FORCE); DROP ROLE %1$s_owner, %1$s_app, %1$s_admin".formatted(name));
+            run(
+                    superuser,
+                    "DROP DATABASE %1$s WITH (FORCE); DROP ROLE %1$s_owner, %1$s_app, %1$s_admin".formatted(name));
         }
     }
 
