@@ -51,12 +51,6 @@ spring:
       add-mappings: false
   lifecycle:
     timeout-per-shutdown-phase: 20s
-  # mail leaves once spring.mail.host is set; without limits a silent server would be waited for for ever
-  mail:
-    properties:
-      mail.smtp.connectiontimeout: 10000
-      mail.smtp.timeout: 20000
-      mail.smtp.writetimeout: 20000
 
 server:
   shutdown: graceful

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.hito.identity.Addressee;
 import org.hito.identity.People;
+import org.hito.notification.smtp.Masked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;

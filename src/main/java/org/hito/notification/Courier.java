@@ -5,6 +5,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.hito.identity.Addressee;
+import org.hito.notification.smtp.FailureReason;
+import org.hito.notification.smtp.FailureReason.Effect;
+import org.hito.notification.smtp.SendFailed;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -36,7 +39,7 @@ class Courier {
         this.clock = clock;
     }
 
-    /** All that wait and may be tried, until none is left or the server is away. */
+    /** Sends the mails that are due, until none is left or a failure shows that the others would fail too. */
     void all() {
         door.ifPresent(open -> {
             boolean on = true;
@@ -51,7 +54,7 @@ class Courier {
         Addressee reader = readers.of(mail).orElse(null);
         try {
             if (reader == null) {
-                throw new MailDoor.NotSent(MailDoor.NotSent.Verdict.REFUSED, "no-address");
+                throw new SendFailed(FailureReason.RECIPIENT_REJECTED, "no-address");
             }
             open.send(mail, reader);
             mails.sent(mail.id(), now());
@@ -60,11 +63,11 @@ class Courier {
             }
             told(false, "");
             return true;
-        } catch (MailDoor.NotSent notSent) {
-            String reason = Masked.text(String.valueOf(notSent.getMessage()));
-            boolean away = notSent.verdict() == MailDoor.NotSent.Verdict.SERVER_AWAY;
-            boolean forGood =
-                    notSent.verdict() == MailDoor.NotSent.Verdict.REFUSED || (!away && Retry.over(mail.at(), now()));
+        } catch (SendFailed failure) {
+            String reason = failure.detail();
+            Effect effect = failure.reason().effect();
+            boolean away = effect == Effect.ALL_WAIT;
+            boolean forGood = effect == Effect.REFUSE || (effect == Effect.RETRY && Retry.over(mail.at(), now()));
             mails.failed(
                     mail.id(),
                     forGood ? Mail.State.REFUSED : Mail.State.WAITING,

@@ -130,6 +130,18 @@ class Letters {
         });
     }
 
+    /** The mail with which an administrator checks the mail settings. */
+    Letter test(String administrator, Locale language) {
+        return in(language, () -> {
+            Part part = part(News.of(Set.of(), "notification.test.mail", "/mail-queue"));
+            Foot foot = new Foot(
+                    text("notification.test.mail.foot", administrator),
+                    text("notification.address.foot.link"),
+                    settings.publicUrl() + "/");
+            return written(new Page(part.title, community.name(), List.of(part), false), foot, language, null);
+        });
+    }
+
     /** Why one gets this letter, and where one says otherwise. */
     record Foot(String text, String link, String path) {}
 

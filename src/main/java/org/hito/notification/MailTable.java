@@ -149,10 +149,17 @@ class MailTable {
         return query.query(ROW).list();
     }
 
-    int refusedSince(Instant moment) {
-        return jdbc.sql("SELECT count(*) FROM notification_mail WHERE state = 'REFUSED' AND next_try > ?")
-                .param(Timestamp.from(moment))
-                .query(Integer.class)
+    /** @param delayed mails that have failed and still wait */
+    record Undelivered(int refused, int delayed) {}
+
+    Undelivered undelivered(Instant refusedSince, Instant writtenBefore) {
+        return jdbc.sql(
+                        """
+                        SELECT (SELECT count(*) FROM notification_mail WHERE state = 'REFUSED' AND next_try > ?) AS refused,
+                          (SELECT count(*) FROM notification_mail WHERE state = 'WAITING' AND last_error IS NOT NULL AND at < ?) AS delayed
+                        """)
+                .params(Timestamp.from(refusedSince), Timestamp.from(writtenBefore))
+                .query((row, n) -> new Undelivered(row.getInt("refused"), row.getInt("delayed")))
                 .single();
     }
 

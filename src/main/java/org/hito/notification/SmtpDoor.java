@@ -1,26 +1,26 @@
 package org.hito.notification;
 
+import jakarta.activation.DataHandler;
 import jakarta.mail.MessagingException;
-import jakarta.mail.SendFailedException;
+import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeBodyPart;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeMultipart;
+import jakarta.mail.util.ByteArrayDataSource;
 import java.io.UnsupportedEncodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Date;
 import java.util.List;
-import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
-import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
-import org.eclipse.angus.mail.smtp.SMTPSenderFailedException;
+import java.util.Objects;
 import org.hito.identity.Addressee;
+import org.hito.notification.smtp.FailureReason;
+import org.hito.notification.smtp.Masked;
+import org.hito.notification.smtp.SendFailed;
+import org.hito.notification.smtp.SmtpSender;
 import org.hito.platform.CommunityProfile;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.mail.MailException;
-import org.springframework.mail.MailParseException;
-import org.springframework.mail.MailSendException;
-import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.stereotype.Component;
 
 /** Mail leaves by SMTP, as {@code spring.mail.*} says. */
@@ -28,18 +28,15 @@ import org.springframework.stereotype.Component;
 @ConditionalOnProperty("spring.mail.host")
 class SmtpDoor implements MailDoor {
 
-    /** Codes from here on say that it is refused for good. */
-    private static final int FOR_GOOD = 500;
-
     private static final String UTF_8 = StandardCharsets.UTF_8.name();
 
-    private final JavaMailSender sender;
+    private final SmtpSender sender;
     private final NotificationSettings settings;
     private final CommunityProfile community;
     private final String name;
 
     SmtpDoor(
-            JavaMailSender sender,
+            SmtpSender sender,
             NotificationSettings settings,
             CommunityProfile community,
             @Value("${spring.mail.host}") String host,
@@ -59,58 +56,25 @@ class SmtpDoor implements MailDoor {
     public void send(Mail mail, Addressee reader) {
         try {
             sender.send(message(mail, reader));
-        } catch (MailSendException e) {
-            // Nothing failed but the goodbye: the server has answered for the mail.
-            if (!e.getFailedMessages().isEmpty()) {
-                throw notSent(e);
-            }
-        } catch (MailParseException | MessagingException | UnsupportedEncodingException e) {
-            throw new NotSent(NotSent.Verdict.REFUSED, Masked.cause(e));
-        } catch (MailException e) {
-            throw new NotSent(NotSent.Verdict.SERVER_AWAY, Masked.cause(e));
+        } catch (MessagingException | UnsupportedEncodingException e) {
+            throw new SendFailed(FailureReason.MESSAGE_REJECTED, Masked.cause(e));
         }
     }
 
-    private static NotSent notSent(MailSendException failure) {
-        if (failure.getCause() != null) {
-            return new NotSent(NotSent.Verdict.SERVER_AWAY, Masked.cause(failure));
+    private InternetAddress from() throws UnsupportedEncodingException {
+        try {
+            InternetAddress from = new InternetAddress(settings.from());
+            // A parsed name is written to the header unencoded unless it is set again.
+            from.setPersonal(Objects.requireNonNullElse(from.getPersonal(), community.name()), UTF_8);
+            return from;
+        } catch (AddressException e) {
+            throw new SendFailed(FailureReason.SENDER_REJECTED, "hito.mail.from: " + Masked.cause(e));
         }
-        Exception reason = failure.getFailedMessages().values().iterator().next();
-        return new NotSent(verdict(reason), Masked.cause(reason));
-    }
-
-    /** What the answer of a mail server means, to whichever command it came: 5xx is for good, all else passes. */
-    private static NotSent.Verdict verdict(Exception failure) {
-        for (Exception told = failure; told instanceof MessagingException one; told = one.getNextException()) {
-            int code = code(one);
-            if (code > 0) {
-                return code >= FOR_GOOD ? NotSent.Verdict.REFUSED : NotSent.Verdict.LATER;
-            }
-        }
-        boolean noAddress = failure instanceof SendFailedException rejected
-                && rejected.getInvalidAddresses() != null
-                && rejected.getInvalidAddresses().length > 0;
-        return noAddress ? NotSent.Verdict.REFUSED : NotSent.Verdict.LATER;
-    }
-
-    /** Of the answer, or 0 where this failure is none. */
-    private static int code(MessagingException failure) {
-        if (failure instanceof SMTPAddressFailedException reader) {
-            return reader.getReturnCode();
-        }
-        if (failure instanceof SMTPSenderFailedException sender) {
-            return sender.getReturnCode();
-        }
-        return failure instanceof SMTPSendFailedException message ? message.getReturnCode() : 0;
     }
 
     private MimeMessage message(Mail mail, Addressee reader) throws MessagingException, UnsupportedEncodingException {
-        InternetAddress from = new InternetAddress(settings.from());
-        if (from.getPersonal() == null) {
-            from.setPersonal(community.name(), UTF_8);
-        }
-        MimeMessage message = sender.createMimeMessage();
-        message.setHeader("Message-ID", messageId(mail, from));
+        InternetAddress from = from();
+        MimeMessage message = sender.newMessage();
         message.setFrom(from);
         message.setRecipient(
                 MimeMessage.RecipientType.TO, new InternetAddress(reader.email(), reader.displayName(), UTF_8));
@@ -122,6 +86,9 @@ class SmtpDoor implements MailDoor {
             message.setHeader("List-Unsubscribe", "<" + settings.publicUrl() + "/me/notifications>");
         }
         message.setContent(content(mail));
+        message.saveChanges();
+        // Saving generates a Message-ID, so ours is set afterwards.
+        message.setHeader("Message-ID", messageId(mail, from));
         return message;
     }
 
@@ -149,7 +116,9 @@ class SmtpDoor implements MailDoor {
 
     private static MimeBodyPart calendar(String file) throws MessagingException {
         MimeBodyPart part = new MimeBodyPart();
-        part.setContent(file, "text/calendar; charset=UTF-8; name=hito.ics; method=" + CalendarFile.method(file));
+        String type = "text/calendar; charset=UTF-8; name=hito.ics; method=" + CalendarFile.method(file);
+        // Jakarta Mail has no handler for this type and would encode a String in the JVM's default charset.
+        part.setDataHandler(new DataHandler(new ByteArrayDataSource(file.getBytes(StandardCharsets.UTF_8), type)));
         return part;
     }
 

@@ -1,15 +1,17 @@
 package org.hito.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.Mockito.mock;
 
+import java.time.Clock;
+import org.hito.notification.smtp.SmtpConfiguration;
 import org.hito.platform.CommunityProfile;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.mail.autoconfigure.MailSenderAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.mail.javamail.JavaMailSender;
 
 /** In the demonstration mails stay, unless somebody names a server. */
 class DoorsOfDemonstrationTest {
@@ -17,12 +19,13 @@ class DoorsOfDemonstrationTest {
     private final ApplicationContextRunner application = new ApplicationContextRunner()
             .withPropertyValues("hito.community=Comunidad")
             .withInitializer(context -> context.getEnvironment().setActiveProfiles("demo"))
-            .withBean(JavaMailSender.class, () -> mock(JavaMailSender.class))
+            .withBean(Clock.class, Clock::systemUTC)
+            .withConfiguration(AutoConfigurations.of(MailSenderAutoConfiguration.class))
             .withUserConfiguration(Doors.class);
 
     @Configuration(proxyBeanMethods = false)
     @EnableConfigurationProperties(NotificationSettings.class)
-    @Import({CommunityProfile.class, DemoDoor.class, SmtpDoor.class})
+    @Import({CommunityProfile.class, DemoDoor.class, SmtpDoor.class, SmtpConfiguration.class})
     static class Doors {}
 
     @Test

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.notification.NotificationScene.Council;
+import org.hito.notification.smtp.FailureReason;
+import org.hito.notification.smtp.SendFailed;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,7 +104,7 @@ class NotificationWebTest {
 
     @Test
     void an_administrator_sees_what_fails_but_not_what_is_written_and_lets_it_be_tried_again() throws Exception {
-        door.shut = Optional.of(new MailDoor.NotSent(MailDoor.NotSent.Verdict.SERVER_AWAY, "connection refused"));
+        door.shut = Optional.of(new SendFailed(FailureReason.UNREACHABLE, "connection refused"));
         Council council = scene.council(2);
         scene.called(council, "M1 que nadie más lee");
         rounds.round();

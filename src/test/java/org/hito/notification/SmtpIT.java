@@ -1,7 +1,13 @@
 package org.hito.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.not;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.content;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.redirectedUrl;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import com.icegreen.greenmail.util.GreenMail;
@@ -35,6 +41,7 @@ import org.hito.council.session.SessionSeat;
 import org.hito.council.session.TakeAttendance;
 import org.hito.notification.NotificationScene.Before;
 import org.hito.notification.NotificationScene.Council;
+import org.hito.notification.smtp.ScriptedSmtp;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
@@ -43,14 +50,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.request.RequestPostProcessor;
 
 /** Mails in a real SMTP server: each arrives once, whatever happens on the way. */
 @HitoTest(
@@ -232,7 +243,8 @@ class SmtpIT {
     void an_address_that_is_refused_waits_for_somebody_to_look() throws Exception {
         Council council = scene.council(1);
         scene.called(council, "M1");
-        try (StubbornSmtp stubborn = new StubbornSmtp(PORT, StubbornSmtp.Mood.REFUSES_READERS)) {
+        try (ScriptedSmtp stubborn =
+                new ScriptedSmtp(PORT).replying("RCPT", "550 5.1.1 <member@test.example> unknown")) {
             rounds.round();
             assertThat(stubborn.messages()).isEmpty();
         }
@@ -247,7 +259,8 @@ class SmtpIT {
     void a_message_that_is_refused_for_good_is_told_to_the_administrator() throws Exception {
         Council council = scene.council(1);
         scene.called(council, "M1");
-        try (StubbornSmtp stubborn = new StubbornSmtp(PORT, StubbornSmtp.Mood.REFUSES_MESSAGES)) {
+        try (ScriptedSmtp stubborn =
+                new ScriptedSmtp(PORT).replying(ScriptedSmtp.END_OF_DATA, "554 5.7.1 looks like spam")) {
             rounds.round();
             clock.advance(Duration.ofHours(2));
             rounds.round();
@@ -262,7 +275,7 @@ class SmtpIT {
     void a_busy_server_is_asked_more_and_more_rarely_and_not_for_ever() throws Exception {
         Council council = scene.council(1);
         scene.called(council, "M1");
-        try (StubbornSmtp busy = new StubbornSmtp(PORT, StubbornSmtp.Mood.IS_BUSY)) {
+        try (ScriptedSmtp busy = new ScriptedSmtp(PORT).replying(ScriptedSmtp.END_OF_DATA, "451 4.3.2 later")) {
             rounds.round();
             Duration first = pause();
             clock.advance(first);
@@ -275,6 +288,119 @@ class SmtpIT {
             rounds.round();
         }
         assertThat(state()).isEqualTo("REFUSED");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "MAIL, 530 5.7.0 Must issue a STARTTLS command first",
+        "MAIL, 550 not you",
+        "RCPT, 550 5.4.5 Daily user sending limit exceeded",
+        "., 554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException"
+    })
+    void a_rejected_sender_makes_all_mail_wait_and_warns_the_administrator(String command, String reply)
+            throws Exception {
+        scene.called(scene.council(3), "M1");
+        try (ScriptedSmtp rejecting = new ScriptedSmtp(PORT).replying(command, reply)) {
+            rounds.round();
+            assertThat(jdbc.queryForList("SELECT tries FROM notification_mail", Integer.class))
+                    .as("the round ends at the first failure")
+                    .containsExactlyInAnyOrder(1, 0, 0);
+            assertThat(startPage("admin")).doesNotContain("/mail-queue?state=");
+
+            clock.advance(Duration.ofDays(6));
+            courier.all();
+        }
+        assertThat(jdbc.queryForList("SELECT state FROM notification_mail", String.class))
+                .containsExactly("WAITING", "WAITING", "WAITING");
+        assertThat(startPage("admin")).contains("/mail-queue?state=WAITING");
+        assertThat(startPage("director")).doesNotContain("/mail-queue?state=");
+
+        GreenMail smtp = started();
+        clock.advance(Duration.ofHours(1));
+        courier.all();
+        assertThat(ids(smtp)).hasSize(3).doesNotHaveDuplicates();
+        assertThat(startPage("admin")).doesNotContain("/mail-queue?state=");
+    }
+
+    @Test
+    void a_test_mail_goes_at_once_to_the_administrator_or_to_a_given_address() throws Exception {
+        GreenMail smtp = started();
+        UUID administrator = scene.person("administrator", "ADMINISTRATOR");
+        int before = entries("notification.test-sent");
+
+        mvc.perform(post("/api/mail-queue/test").with(as.person(administrator)))
+                .andExpect(status().isOk())
+                .andExpect(jsonPath("$.sent").value(true));
+        assertThat(only(smtp, administrator).getSubject()).isEqualTo("Correo de prueba de Hito");
+        assertThat(text(only(smtp, administrator))).contains("https://hito.example/mail-queue");
+
+        assertThat(pageAfterTestMail("ana@test.example", "es"))
+                .contains("aceptó el correo de prueba para ana@test.example");
+        assertThat(recipients(smtp))
+                .containsExactlyInAnyOrder(NotificationScene.address(administrator), "ana@test.example");
+        assertThat(entries("notification.test-sent")).isEqualTo(before + 2);
+    }
+
+    @Test
+    void a_failed_test_mail_is_explained_in_both_languages_and_is_not_queued() throws Exception {
+        int before = entries("notification.test-failed");
+        try (ScriptedSmtp rejecting = new ScriptedSmtp(PORT).replying("MAIL", "530 5.7.57 <b>sign in</b>")) {
+            assertThat(pageAfterTestMail("ana@test.example", "es"))
+                    .contains("no se envió", "exige autenticación", "530 5.7.57 &lt;b&gt;sign in");
+            assertThat(pageAfterTestMail("ana@test.example", "en")).contains("was not sent", "requires sign-in");
+        }
+        mvc.perform(post("/api/mail-queue/test")
+                        .contentType(MediaType.APPLICATION_JSON)
+                        .content("{\"to\":\"ana@test.example\"}")
+                        .header("Accept-Language", "en")
+                        .with(as.person("admin")))
+                .andExpect(status().isOk())
+                .andExpect(jsonPath("$.sent").value(false))
+                .andExpect(jsonPath("$.reason").value("UNREACHABLE"))
+                .andExpect(jsonPath("$.explanation", containsString("Check spring.mail.host")))
+                .andExpect(jsonPath("$.detail").isNotEmpty());
+
+        assertThat(jdbc.queryForList("SELECT id FROM notification_mail")).isEmpty();
+        assertThat(entries("notification.test-failed")).isEqualTo(before + 3);
+    }
+
+    @Test
+    void a_test_mail_needs_an_administrator_and_exactly_one_address() throws Exception {
+        GreenMail smtp = started();
+        for (String person : List.of("auditor", "director", "council1")) {
+            mvc.perform(post("/api/mail-queue/test").with(as.person(person))).andExpect(status().isForbidden());
+            mvc.perform(post("/mail-queue/test").param("to", "ana@test.example").with(as.visitor(person)))
+                    .andExpect(status().isForbidden());
+        }
+        mvc.perform(get("/mail-queue").with(as.visitor("auditor")))
+                .andExpect(status().isOk())
+                .andExpect(content().string(not(containsString("/mail-queue/test"))));
+        for (String to : List.of(
+                "", "ana", "a@test.example,b@test.example", "all:a@test.example;", "a@test.example\r\nBcc: b")) {
+            assertThat(pageAfterTestMail(to, "en")).as(to).contains("Enter one email address", "is-invalid");
+        }
+        mvc.perform(post("/api/mail-queue/test").with(as.person("admin"))).andExpect(status().isBadRequest());
+
+        assertThat(smtp.getReceivedMessages()).isEmpty();
+    }
+
+    private String pageAfterTestMail(String to, String language) throws Exception {
+        RequestPostProcessor administrator = as.visitor("admin");
+        mvc.perform(post("/mail-queue/test")
+                        .param("to", to)
+                        .header("Accept-Language", language)
+                        .with(administrator))
+                .andExpect(redirectedUrl("/mail-queue"));
+        return mvc.perform(
+                        get("/mail-queue").header("Accept-Language", language).with(administrator))
+                .andExpect(status().isOk())
+                .andReturn()
+                .getResponse()
+                .getContentAsString();
+    }
+
+    private int entries(String event) {
+        return jdbc.queryForObject("SELECT count(*) FROM audit_entry WHERE event = ?", Integer.class, event);
     }
 
     private String state() {
@@ -300,7 +426,7 @@ class SmtpIT {
         Council council = scene.council(1);
         scene.called(council, "M1");
         String first;
-        try (StubbornSmtp stubborn = new StubbornSmtp(PORT, StubbornSmtp.Mood.HANGS_UP_AFTER_TAKING)) {
+        try (ScriptedSmtp stubborn = new ScriptedSmtp(PORT).replying(ScriptedSmtp.END_OF_DATA, ScriptedSmtp.HANG_UP)) {
             rounds.round();
             assertThat(stubborn.messages()).hasSize(1);
             first = stubborn.messages().get(0);

@@ -24,6 +24,8 @@ import org.hito.council.session.SessionMode;
 import org.hito.initiative.Phase;
 import org.hito.notification.NotificationScene.Before;
 import org.hito.notification.NotificationScene.Council;
+import org.hito.notification.smtp.FailureReason;
+import org.hito.notification.smtp.SendFailed;
 import org.hito.platform.MovableClock;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
@@ -479,8 +481,7 @@ class TellingTest {
     @Test
     void a_failing_server_loses_nothing_and_a_refused_address_stops_no_other() {
         Council council = scene.council(2);
-        door.shut = Optional.of(
-                new MailDoor.NotSent(MailDoor.NotSent.Verdict.SERVER_AWAY, "no answer from <somebody@test.example>"));
+        door.shut = Optional.of(new SendFailed(FailureReason.UNREACHABLE, "no answer from <somebody@test.example>"));
         scene.called(council, "M1");
         rounds.round();
         assertThat(door.gone).isEmpty();
@@ -494,7 +495,7 @@ class TellingTest {
         assertThat(errors(council)).isEmpty();
 
         door.gone.clear();
-        door.shut = Optional.of(new MailDoor.NotSent(MailDoor.NotSent.Verdict.REFUSED, "550 no such mailbox"));
+        door.shut = Optional.of(new SendFailed(FailureReason.RECIPIENT_REJECTED, "550 no such mailbox"));
         scene.called(council, "M2");
         rounds.round();
         clock.advance(Duration.ofDays(3));

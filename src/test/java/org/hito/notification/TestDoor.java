@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.hito.identity.Addressee;
+import org.hito.notification.smtp.SendFailed;
 import org.springframework.boot.test.context.TestComponent;
 
 /** A door that notes what goes through it, and can be shut. */
@@ -14,7 +15,7 @@ class TestDoor implements MailDoor {
     record Gone(Mail mail, Addressee reader) {}
 
     final List<Gone> gone = new CopyOnWriteArrayList<>();
-    volatile Optional<NotSent> shut = Optional.empty();
+    volatile Optional<SendFailed> shut = Optional.empty();
 
     @Override
     public void send(Mail mail, Addressee reader) {

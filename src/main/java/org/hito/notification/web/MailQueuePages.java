@@ -1,12 +1,16 @@
 package org.hito.notification.web;
 
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.notification.Mail;
 import org.hito.notification.MailQueue;
+import org.hito.notification.SendTestMail;
+import org.hito.platform.BadInput;
 import org.hito.platform.PageLimit;
+import org.hito.platform.web.Phrases;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -23,13 +27,18 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class MailQueuePages {
 
     private static final String PAGE = "redirect:/mail-queue";
+    private static final String TEST_TO = "testTo";
 
     private final MailQueue queue;
+    private final SendTestMail testMail;
     private final People people;
+    private final Phrases phrases;
 
-    MailQueuePages(MailQueue queue, People people) {
+    MailQueuePages(MailQueue queue, SendTestMail testMail, People people, Phrases phrases) {
         this.queue = queue;
+        this.testMail = testMail;
         this.people = people;
+        this.phrases = phrases;
     }
 
     @GetMapping
@@ -39,14 +48,39 @@ class MailQueuePages {
         model.addAttribute("page", queue.page(asked, after, PageLimit.DEFAULT));
         model.addAttribute("state", asked);
         model.addAttribute("states", List.of(Mail.State.values()));
-        model.addAttribute("mayRetry", people.current().has(Role.ADMINISTRATOR));
+        boolean administrator = people.current().has(Role.ADMINISTRATOR);
+        model.addAttribute("administrator", administrator);
+        if (administrator && !model.containsAttribute(TEST_TO)) {
+            model.addAttribute(TEST_TO, testMail.ownAddress().orElse(""));
+        }
         return "notification/queue";
     }
 
     /** Whoever reloads the answer to a form comes back here. */
-    @GetMapping({"/retry", "/{id}/retry"})
+    @GetMapping({"/retry", "/{id}/retry", "/test"})
     String back() {
         return PAGE;
+    }
+
+    @PostMapping("/test")
+    String sendTestMail(@RequestParam(defaultValue = "") String to, RedirectAttributes redirect) {
+        redirect.addFlashAttribute(TEST_TO, to);
+        try {
+            SendTestMail.TestMailResult result = testMail.execute(to);
+            redirect.addFlashAttribute("notice", result.sent() ? result.explanation() : failure(result));
+            redirect.addFlashAttribute("noticeTone", result.sent() ? "good" : "bad");
+        } catch (BadInput invalid) {
+            redirect.addFlashAttribute("notice", invalid.messageKey());
+            redirect.addFlashAttribute("noticeTone", "bad");
+            redirect.addFlashAttribute("testToInvalid", true);
+        }
+        return PAGE;
+    }
+
+    private String failure(SendTestMail.TestMailResult result) {
+        String detail = result.detail();
+        String text = phrases.say("notification.test.failed", Map.of("explanation", result.explanation()));
+        return detail == null ? text : text + " " + phrases.say("notification.test.detail", Map.of("detail", detail));
     }
 
     @PostMapping("/retry")

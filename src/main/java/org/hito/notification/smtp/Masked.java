@@ -1,9 +1,9 @@
-package org.hito.notification;
+package org.hito.notification.smtp;
 
 import java.util.regex.Pattern;
 
 /** What failed, fit for logs and pages: without addresses, on one line, not too long. */
-final class Masked {
+public final class Masked {
 
     private static final Pattern ADDRESS = Pattern.compile("[^\\s<>()\"',;:]+@[^\\s<>()\"',;:]+");
     private static final int LONGEST = 300;
@@ -11,7 +11,7 @@ final class Masked {
     private Masked() {}
 
     /** The innermost cause, which says most. */
-    static String cause(Throwable failure) {
+    public static String cause(Throwable failure) {
         Throwable cause = failure;
         while (cause.getCause() != null && cause.getCause() != cause) {
             cause = cause.getCause();
@@ -19,7 +19,7 @@ final class Masked {
         return text(cause.getClass().getSimpleName() + (cause.getMessage() == null ? "" : ": " + cause.getMessage()));
     }
 
-    static String text(String text) {
+    public static String text(String text) {
         String line =
                 ADDRESS.matcher(text).replaceAll("…@…").replaceAll("\\s+", " ").strip();
         return line.length() <= LONGEST ? line : line.substring(0, LONGEST - 1) + "…";

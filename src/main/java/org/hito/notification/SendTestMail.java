@@ -1,0 +1,143 @@
+package org.hito.notification;
+
+import jakarta.mail.internet.AddressException;
+import jakarta.mail.internet.InternetAddress;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.audit.Stream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.identity.Addressee;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.notification.Letters.Letter;
+import org.hito.notification.smtp.FailureReason;
+import org.hito.notification.smtp.SendFailed;
+import org.hito.platform.BadInput;
+import org.hito.platform.web.Phrases;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Lets an administrator check the mail settings. The test mail bypasses the queue: it is sent at once and never retried. */
+@Component
+public class SendTestMail {
+
+    private static final String KIND = "TEST";
+    private static final int LONGEST_ADDRESS = 254;
+
+    private final @Nullable MailDoor door;
+    private final Letters letters;
+    private final People people;
+    private final Phrases phrases;
+    private final Trail trail;
+    private final TransactionTemplate transaction;
+    private final Clock clock;
+
+    SendTestMail(
+            ObjectProvider<MailDoor> door,
+            Letters letters,
+            People people,
+            Phrases phrases,
+            Trail trail,
+            TransactionTemplate transaction,
+            Clock clock) {
+        this.door = door.getIfAvailable();
+        this.letters = letters;
+        this.people = people;
+        this.phrases = phrases;
+        this.trail = trail;
+        this.transaction = transaction;
+        this.clock = clock;
+    }
+
+    /**
+     * @param sent whether the mail server accepted the mail
+     * @param reason the name of a {@link FailureReason}, or null if it was sent
+     * @param explanation what happened and what to do next, in the caller's language
+     * @param detail the server's reply or the technical error, or null if there is none
+     */
+    public record TestMailResult(boolean sent, @Nullable String reason, String explanation, @Nullable String detail) {}
+
+    /** The address of the signed-in person, which is the default recipient. */
+    public Optional<String> ownAddress() {
+        UUID person = people.current().id();
+        return Optional.ofNullable(people.addressees(List.of(person)).get(person))
+                .map(Addressee::email);
+    }
+
+    /** @param to the recipient; null or blank for the administrator's own address */
+    public TestMailResult execute(@Nullable String to) {
+        PersonView administrator = people.require(Role.ADMINISTRATOR);
+        String address = to == null || to.isBlank() ? ownAddress().orElse("") : to.strip();
+        if (!isOneAddress(address)) {
+            throw new BadInput("problem.test-mail-address");
+        }
+        TestMailResult result = send(administrator, address);
+        // The audit log is permanent, so it does not record the address.
+        transaction.executeWithoutResult(status -> trail.record(
+                TrailEntry.of(Stream.SYSTEM, result.sent ? "notification.test-sent" : "notification.test-failed")));
+        return result;
+    }
+
+    private TestMailResult send(PersonView administrator, String address) {
+        if (door == null || door.shows()) {
+            return failed(FailureReason.NO_SERVER, null);
+        }
+        Mail mail = mail(administrator, address);
+        try {
+            door.send(mail, new Addressee(mail.id(), address, address));
+            return new TestMailResult(true, null, phrases.say("notification.test.sent", Map.of("to", address)), null);
+        } catch (SendFailed failure) {
+            return failed(failure.reason(), failure.detail());
+        }
+    }
+
+    private TestMailResult failed(FailureReason reason, @Nullable String detail) {
+        return new TestMailResult(
+                false, reason.name(), phrases.say("notification.failure." + reason.name(), Map.of()), detail);
+    }
+
+    private Mail mail(PersonView administrator, String address) {
+        Locale language = LocaleContextHolder.getLocale();
+        Letter letter = letters.test(administrator.displayName(), language);
+        Instant now = clock.instant();
+        return new Mail(
+                UUID.randomUUID(),
+                null,
+                null,
+                address,
+                KIND,
+                language.getLanguage(),
+                letter.subject(),
+                letter.plain(),
+                letter.html(),
+                null,
+                now,
+                Mail.State.WAITING,
+                1,
+                now,
+                null,
+                null);
+    }
+
+    private static boolean isOneAddress(String text) {
+        if (text.length() > LONGEST_ADDRESS || !text.chars().allMatch(it -> it > ' ' && it <= '~')) {
+            return false;
+        }
+        try {
+            InternetAddress address = new InternetAddress(text, true);
+            return !address.isGroup() && text.equals(address.getAddress());
+        } catch (AddressException malformed) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,16 @@
+package org.hito.notification.smtp;
+
+import java.util.regex.Pattern;
+
+/** Recognises this machine by the spelling of a host. Names are not resolved, so a DNS answer cannot turn TLS off. */
+final class Loopback {
+
+    private static final Pattern HOST =
+            Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[?(::|(0{1,4}:){7})0{0,3}1]?", Pattern.CASE_INSENSITIVE);
+
+    private Loopback() {}
+
+    static boolean is(String host) {
+        return HOST.matcher(host).matches();
+    }
+}

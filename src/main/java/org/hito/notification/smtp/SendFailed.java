@@ -1,0 +1,21 @@
+package org.hito.notification.smtp;
+
+/** The mail server did not accept a mail. */
+public class SendFailed extends RuntimeException {
+
+    private final FailureReason reason;
+
+    public SendFailed(FailureReason reason, String detail) {
+        super(Masked.text(detail));
+        this.reason = reason;
+    }
+
+    public FailureReason reason() {
+        return reason;
+    }
+
+    /** The server's reply or the technical error, on one line and without mail addresses. */
+    public String detail() {
+        return String.valueOf(getMessage());
+    }
+}
