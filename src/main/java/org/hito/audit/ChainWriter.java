@@ -1,5 +1,6 @@
 package org.hito.audit;
 
+import org.hito.audit.Trail.EngineRow;
 import java.security.SecureRandom;
 import java.sql.Timestamp;
 import java.util.ArrayList;
@@ -124,6 +125,9 @@ class ChainWriter {
         leaf.put("event", entry.event());
         leaf.put("reference", entry.reference());
         leaf.put("evidence", entry.evidence());
+        if (!pending.engine().isEmpty()) {
+            leaf.put("engine", byInstance(pending.engine()));
+        }
         leaf.put(ValueCheck.VALUES, SaltedValues.commitment(salts, values));
         String canonical = Chain.canonical(leaf);
         return new Row(
@@ -135,6 +139,19 @@ class ChainWriter {
                 Chain.link(head.hash, canonical),
                 salts,
                 data);
+    }
+
+    /** One object for each process instance; a later value of the same row replaces an earlier one. */
+    private static List<Instance> byInstance(List<EngineRow> rows) {
+        Map<String, Instance> instances = new LinkedHashMap<>();
+        for (EngineRow row : rows) {
+            instances
+                    .computeIfAbsent(row.process(), it -> new Instance(row.root(), it, new TreeMap<>()))
+                    .rows
+                    .computeIfAbsent(row.id(), it -> new TreeMap<>())
+                    .putAll(row.values());
+        }
+        return List.copyOf(instances.values());
     }
 
     private void write(List<Row> rows, List<Commit> commits) {
@@ -172,6 +189,9 @@ class ChainWriter {
                 commits.stream().map(now::sign).toArray(byte[][]::new),
                 now.encodedPublicKey());
     }
+
+    /** Its component names are stored in the leaf. */
+    record Instance(String root, String process, Map<String, Map<String, String>> rows) {}
 
     private record Head(long seq, byte[] hash) {
 

@@ -1,5 +1,6 @@
 package org.hito.audit;
 
+import java.time.Instant;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /** Collects entries per transaction and chains them just before commit; after it, where they ended is noted outside. */
 @Component
-class ChainedTrail implements Trail {
+class ChainedTrail implements Trail, Trail.EngineHistory {
 
     private final CurrentActor currentActor;
     private final Clock clock;
@@ -32,14 +33,25 @@ class ChainedTrail implements Trail {
 
     @Override
     public void record(TrailEntry entry) {
+        mustBeInTransaction(entry.event());
+        pending().add(signed(entry, currentActor.get()));
+    }
+
+    @Override
+    public void attach(EngineRow row) {
+        mustBeInTransaction("process " + row.process());
+        pending().attach(row);
+    }
+
+    private static void mustBeInTransaction(String what) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()) {
-            throw new IllegalStateException("No transaction to record " + entry.event() + " in");
+            throw new IllegalStateException("No transaction to record " + what + " in");
         }
-        pending().entries.add(signed(entry, currentActor.get()));
     }
 
     /** Chains what was recorded so far without waiting for the commit, for whoever has to find it in the database. */
-    void write() {
+    @Override
+    public void write() {
         pending().write();
     }
 
@@ -61,13 +73,32 @@ class ChainedTrail implements Trail {
         return collector;
     }
 
-    record Pending(TrailEntry entry, Actor actor, java.time.Instant at) {}
+    /** @param engine the rows of the engine's history that go into its leaf */
+    record Pending(TrailEntry entry, Actor actor, Instant at, List<EngineRow> engine) {
+
+        Pending(TrailEntry entry, Actor actor, Instant at) {
+            this(entry, actor, at, new ArrayList<>());
+        }
+    }
 
     /** Ordered last, so that what other synchronisations record before commit is still taken. */
     private class Collector implements TransactionSynchronization {
 
         private final List<Pending> entries = new ArrayList<>();
         private final Map<String, Step> reached = new TreeMap<>();
+
+        /** Rows that wait for an entry. */
+        private final List<EngineRow> unattached = new ArrayList<>();
+
+        void add(Pending entry) {
+            entry.engine.addAll(unattached);
+            unattached.clear();
+            entries.add(entry);
+        }
+
+        void attach(EngineRow row) {
+            (entries.isEmpty() ? unattached : entries.get(entries.size() - 1).engine).add(row);
+        }
 
         void write() {
             writer.append(entries).forEach(it -> reached.merge(it.stream(), it, Step::and));
@@ -81,6 +112,9 @@ class ChainedTrail implements Trail {
 
         @Override
         public void beforeCommit(boolean readOnly) {
+            if (!unattached.isEmpty()) {
+                add(signed(TrailEntry.of(Stream.SYSTEM, "audit.steps-recorded"), Actor.PROCESS));
+            }
             write();
         }
 

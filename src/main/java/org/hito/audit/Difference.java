@@ -1,5 +1,9 @@
 package org.hito.audit;
 
+import org.hito.platform.Ids;
+import java.util.UUID;
+import java.util.Optional;
+import java.util.Set;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -22,4 +26,26 @@ public record Difference(
         @Nullable String table,
         String stream,
         long seq,
-        @Nullable String path) {}
+        @Nullable String path) {
+
+    public static final String PROCESS_INSTANCE = "process-instance";
+    public static final String PROCESS_STEP = "process-step";
+
+    /** The kinds of the engine's history. Their ids name the model, the element of a step, and the initiative if there is one. */
+    public static final Set<String> PROCESS_KINDS = Set.of(PROCESS_INSTANCE, PROCESS_STEP);
+
+    public static final String MODEL = "model";
+    public static final String ELEMENT = "element";
+    public static final String INITIATIVE = "initiative";
+
+    /** A step can be logged in another stream than that of its initiative; it concerns both. */
+    public boolean concerns(Stream history) {
+        return stream.equals(history.name())
+                || PROCESS_KINDS.contains(kind) && history.name().equals(INITIATIVE + ":" + ids.get(INITIATIVE));
+    }
+
+    /** The id of the record whose own page shows this difference. */
+    public Optional<UUID> subject() {
+        return path == null ? Optional.empty() : Ids.find(path.substring(path.lastIndexOf('/') + 1));
+    }
+}

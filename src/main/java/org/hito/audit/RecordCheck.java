@@ -98,6 +98,19 @@ public class RecordCheck {
         return found;
     }
 
+    /** Compares all kinds of records of one initiative. */
+    public void compare(UUID initiative) {
+        List<Kind> kinds = kinds(it -> true);
+        String history = org.hito.audit.Stream.initiative(initiative).name();
+        UUID next = new UUID(initiative.getMostSignificantBits(), initiative.getLeastSignificantBits() + 1);
+        Share share = new Share(initiative, next, true);
+        List<Difference> found = new ArrayList<>();
+        moment.executeWithoutResult(status ->
+                compare(kinds, told.of(kinds, List.of(history)), it -> it.rows().of(share), found));
+        Set<String> names = kinds.stream().map(Kind::name).collect(Collectors.toSet());
+        remember(it -> it.stream().equals(history) && names.contains(it.kind()), once(found));
+    }
+
     /** Compares what this page shows, also while it is read as of an earlier day: a look-up for each kind of record on it. */
     public List<Difference> on(String page) {
         List<Kind> kinds = kinds(it -> it.rows().areOn(page));
@@ -112,7 +125,7 @@ public class RecordCheck {
                         .filter(it -> !it.repeated())
                         .map(Kind::name)
                         .collect(Collectors.toSet());
-                remember(it -> page.equals(it.path()) && !records.contains(it.kind()), found);
+                remember(it -> page.equals(it.path()) && !records.contains(it.kind()) || isComparedAgain(page, it), found);
             }
             return found;
         }
@@ -144,7 +157,7 @@ public class RecordCheck {
     private synchronized void remember(Predicate<Difference> compared, List<Difference> found) {
         List<Difference> before = last.stream().filter(compared).toList();
         if (!new HashSet<>(before).equals(new HashSet<>(found))) {
-            last = Stream.concat(last.stream().filter(it -> !before.contains(it)), found.stream())
+            last = Stream.concat(last.stream().filter(compared.negate()), found.stream())
                     .toList();
         }
     }
@@ -282,6 +295,10 @@ public class RecordCheck {
             rows.apply(kinds.get(i)).forEach(pairs.get(i)::kept);
             pairs.get(i).differences(found::add);
         }
+    }
+
+    private boolean isComparedAgain(String page, Difference known) {
+        return records.obtain().stream().anyMatch(it -> it.comparesAgain(page, known));
     }
 
     private Stream<Difference> others(@Nullable String page) {

@@ -24,6 +24,11 @@ public interface TrailedRecords {
         return List.of();
     }
 
+    /** Whether {@link #others} repeats for this page the comparison that found a difference with another path. */
+    default boolean comparesAgain(String page, Difference known) {
+        return false;
+    }
+
     /**
      * Records that find their entries by one rule.
      *

@@ -61,10 +61,10 @@ class EngineSettings extends AbstractCamundaConfiguration {
         engine.setAuthorizationEnabled(false);
     }
 
-    private static void history(ProcessEngineConfigurationImpl engine) {
+    private void history(ProcessEngineConfigurationImpl engine) {
         engine.setCustomHistoryLevels(List.of(new HistoryOfSteps()));
         engine.setHistory(HistoryOfSteps.NAME);
-        engine.setHistoryEventHandler(new WrittenSteps());
+        engine.setHistoryEventHandler(new WrittenSteps(() -> beans.getBean(Trail.EngineHistory.class)));
         engine.setHistoryEventProducer(new EventsOfSteps());
         engine.setEnforceHistoryTimeToLive(true);
         // nothing goes before EndedProcesses has taken over what is read of it, and so no day of removal is written

@@ -1,5 +1,9 @@
 package org.hito.engine;
 
+import org.springframework.util.function.SingletonSupplier;
+import org.hito.engine.history.HistoryValues;
+import org.hito.audit.Trail;
+import java.util.function.Supplier;
 import org.camunda.bpm.engine.impl.db.entitymanager.DbEntityManager;
 import org.camunda.bpm.engine.impl.history.event.HistoricActivityInstanceEventEntity;
 import org.camunda.bpm.engine.impl.history.event.HistoryEvent;
@@ -7,9 +11,16 @@ import org.camunda.bpm.engine.impl.history.handler.DbHistoryEventHandler;
 
 /**
  * Notes the end of a step without reading when it began. The engine does so to write how long it took beside both moments, and
- * whoever wants to know that takes one from the other.
+ * whoever wants to know that takes one from the other. The audit log records every row that is written.
  */
 class WrittenSteps extends DbHistoryEventHandler {
+
+    private final Supplier<Trail.EngineHistory> auditLog;
+
+    /** @param auditLog looked up late, because the engine is made before it */
+    WrittenSteps(Supplier<Trail.EngineHistory> auditLog) {
+        this.auditLog = SingletonSupplier.of(auditLog);
+    }
 
     @Override
     protected void insertOrUpdate(HistoryEvent event) {
@@ -22,5 +33,6 @@ class WrittenSteps extends DbHistoryEventHandler {
         } else {
             super.insertOrUpdate(event);
         }
+        HistoryValues.of(event).ifPresent(auditLog.get()::attach);
     }
 }

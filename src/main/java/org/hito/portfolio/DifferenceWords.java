@@ -1,5 +1,7 @@
 package org.hito.portfolio;
 
+import org.hito.engine.Models;
+import java.util.Locale;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Collection;
@@ -72,6 +74,7 @@ public class DifferenceWords {
     private final Past past;
     private final MessageSource messages;
     private final JsonMapper json;
+    private final Models models;
 
     DifferenceWords(
             TrailSentences sentences,
@@ -83,7 +86,8 @@ public class DifferenceWords {
             EntryCheck check,
             Past past,
             MessageSource messages,
-            JsonMapper json) {
+            JsonMapper json, Models models) {
+        this.models = models;
         this.sentences = sentences;
         this.told = told;
         this.history = history;
@@ -139,7 +143,21 @@ public class DifferenceWords {
         return it.kind().equals(FilePlaces.RECORD) && it.field().equals(TrailedRecords.EVIDENCE);
     }
 
+    /** The model, the step if it is one, and what differs. */
+    private String processField(Difference it) {
+        Locale language = LocaleContextHolder.getLocale();
+        String model = text(it.ids().get(Difference.MODEL));
+        String element = it.ids().get(Difference.ELEMENT);
+        return models.name(model, language)
+                + (element == null ? "" : " · " + models.label(model, element, language))
+                + " · "
+                + messages.getMessage("integrity.field." + it.field(), null, language);
+    }
+
     private String field(Difference it) {
+        if (Difference.PROCESS_KINDS.contains(it.kind())) {
+            return processField(it);
+        }
         return isContent(it)
                 ? messages.getMessage(
                         it.table() == null ? "audit.file.gone" : "audit.file.content",

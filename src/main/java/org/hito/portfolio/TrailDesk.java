@@ -1,19 +1,13 @@
 package org.hito.portfolio;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.audit.Difference;
 import org.hito.audit.History;
 import org.hito.audit.HistoryQuery;
-import org.hito.audit.RecordCheck;
 import org.hito.audit.Stream;
-import org.hito.audit.TrailVerifier;
-import org.hito.audit.TrailVerifier.Verdict;
-import org.hito.audit.record.EarlierRecords;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.identity.People;
@@ -24,15 +18,11 @@ import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.portfolio.InitiativeHistory.Told;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** The whole trail for the auditor: all streams, what is in each, and whether they are whole. Nobody else comes in. */
+/** The whole trail for the auditor: all streams and what is in each. Nobody else comes in. */
 @Component
 public class TrailDesk {
-
-    /** For looking at earlier days; the rest of them is looked at in the background. */
-    private static final Duration WHILE_WAITING = Duration.ofSeconds(2);
 
     /** @param name of what the stream is about, or the stream's own */
     public record Line(History.Head head, String name) {}
@@ -52,39 +42,24 @@ public class TrailDesk {
 
     private final History history;
     private final InitiativeHistory sentences;
-    private final TrailVerifier verifier;
-    private final RecordCheck records;
-    private final EarlierRecords earlier;
-    private final ReadingTrail reading;
     private final Bodies bodies;
     private final TrailNames names;
     private final People people;
     private final PeopleDirectory directory;
-    private final ObjectProvider<ListsBesideTrail> lists;
 
     TrailDesk(
             History history,
             InitiativeHistory sentences,
-            TrailVerifier verifier,
-            RecordCheck records,
-            EarlierRecords earlier,
-            ReadingTrail reading,
             Bodies bodies,
             TrailNames names,
             People people,
-            PeopleDirectory directory,
-            ObjectProvider<ListsBesideTrail> lists) {
+            PeopleDirectory directory) {
         this.history = history;
         this.sentences = sentences;
-        this.verifier = verifier;
-        this.records = records;
-        this.earlier = earlier;
-        this.reading = reading;
         this.bodies = bodies;
         this.names = names;
         this.people = people;
         this.directory = directory;
-        this.lists = lists;
     }
 
     public PageOf<Line> streams(@Nullable String after, int limit) {
@@ -131,27 +106,6 @@ public class TrailDesk {
     public Body body(UUID id) {
         mustAudit();
         return bodies.get(id);
-    }
-
-    /** Recomputes every chain; that somebody did is on record. */
-    public List<Verdict> verifyAll() {
-        mustAudit();
-        List<Verdict> verdicts = verifier.verifyAll();
-        reading.verified("/audit", verdicts.stream().allMatch(Verdict::whole));
-        return verdicts;
-    }
-
-    /** What ballots, money, seats, minutes and files say in their own tables, where the trail says something else. */
-    public List<Difference> differences() {
-        mustAudit();
-        records.compare();
-        // no list may go on saying that nothing was found once all is said to match
-        lists.forEach(ListsBesideTrail::makeAnew);
-        earlier.look(WHILE_WAITING);
-        List<Difference> differences = java.util.stream.Stream.concat(records.last().stream(), earlier.last().stream())
-                .toList();
-        reading.verified("/audit/records", differences.isEmpty());
-        return differences;
     }
 
     /** The person of that username, else whoever is called so, which may be nobody; null where nobody is asked for. */

@@ -31,6 +31,7 @@
             "document",
             "initiative",
             "engine",
+            "engine :: history",
             "form",
             "community",
             "identity",

@@ -2,6 +2,9 @@ package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.AfterAll;
+import org.hito.engine.history.HistoryMismatch;
+import org.hito.engine.history.HistoryCheck;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -70,6 +73,9 @@ abstract class ReleasedData {
     JdbcTemplate jdbc;
 
     @Autowired
+    HistoryCheck steps;
+
+    @Autowired
     Environment settings;
 
     private final HttpClient browser =
@@ -115,6 +121,32 @@ abstract class ReleasedData {
     @Test
     void theAuditLogMatchesItsCheckpoints() {
         people.theTrailIsWhole();
+    }
+
+    @Test
+    void oldStepsRaiseNoAlarmAndAreProvenFromTheUpgradeOn() {
+        assertThat(steps.all()).isEmpty();
+        String initiative = "/initiatives/" + people.initiative("Energía");
+        for (String page : List.of(initiative + "/diagram", initiative + "/history/verification", "/audit/times")) {
+            assertThat(read(page, as.session("auditor")).body())
+                    .as(page)
+                    .contains("no puede probar cómo eran antes")
+                    .doesNotContain("Paso de un proceso");
+        }
+
+        String shift =
+                "UPDATE act_hi_actinst SET start_time_ = start_time_ + ? * interval '1 hour' WHERE id_ = (SELECT min(id_) FROM act_hi_actinst)";
+        jdbc.update(shift, -1);
+        try {
+            assertThat(steps.all()).extracting(HistoryMismatch::field).containsExactly("started");
+        } finally {
+            jdbc.update(shift, 1);
+        }
+    }
+
+    @AfterAll
+    void workOnOldProcessesMatchesTheAuditLog() {
+        assertThat(steps.all()).isEmpty();
     }
 
     /** Where the trail of that time is silent, nothing is told to be wrong. */

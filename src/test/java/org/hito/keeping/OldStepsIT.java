@@ -3,6 +3,8 @@ package org.hito.keeping;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
+import org.hito.engine.history.HistoryMismatch;
+import org.hito.engine.history.HistoryCheck;
 import com.jayway.jsonpath.JsonPath;
 import java.sql.Timestamp;
 import java.time.Duration;
@@ -38,6 +40,9 @@ class OldStepsIT {
 
     @Autowired
     OldSteps steps;
+
+    @Autowired
+    HistoryCheck history;
 
     @Autowired
     CaseHolds holds;
@@ -103,6 +108,7 @@ class OldStepsIT {
         assertThat(rows(days)).isEqualTo(rows);
         assertThat(answers()).isEqualTo(answers);
         assertThat(trail(now)).isEqualTo(trail);
+        archivedStepsAreStillComparedWithTheAuditLog();
         String retention = Answer.of(mvc, 200, get("/api/retention").with(as.person("admin")));
         assertThat(JsonPath.<List<Integer>>read(retention, "$.stored[?(@.kind == 'STEPS')].gone.number"))
                 .containsExactly(Math.toIntExact(count("engine_kept_process")));
@@ -111,6 +117,15 @@ class OldStepsIT {
                 .allMatch(it -> it > 0);
         assertThat(Answer.of(mvc, 200, get("/retention").with(as.visitor("admin"))))
                 .contains("A los 730 días de que termina su proceso", "Lo último: " + count("engine_kept_process"));
+    }
+
+    private void archivedStepsAreStillComparedWithTheAuditLog() {
+        assertThat(history.all()).isEmpty();
+        String shift =
+                "UPDATE engine_kept_step SET gone = gone + ? * interval '1 day' WHERE id = (SELECT id FROM engine_kept_step ORDER BY id LIMIT 1)";
+        jdbc.sql(shift).param(1).update();
+        assertThat(history.all()).extracting(HistoryMismatch::field).containsExactly("ended");
+        jdbc.sql(shift).param(-1).update();
     }
 
     /** All that the views tell, today and as it stood. */

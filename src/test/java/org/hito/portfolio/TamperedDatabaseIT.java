@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
+import org.hito.testing.Answer;
+import org.apache.pdfbox.text.PDFTextStripper;
+import org.apache.pdfbox.Loader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,6 +107,69 @@ class TamperedDatabaseIT {
         assertThat(page("auditor", "/audit/verification"))
                 .contains("Todo está íntegro")
                 .doesNotContain("differences-title");
+    }
+
+    @Test
+    void a_an_untouched_initiative_passes_its_own_check() throws Exception {
+        String ids = asOwner(List.of(), "SELECT string_agg(id::text, ' ') FROM initiative");
+        for (String id : ids.split(" ")) {
+            assertThat(page("auditor", "/initiatives/" + id + "/history/verification"))
+                    .contains("La historia está íntegra")
+                    .doesNotContain("differences-title", "no puede probar");
+        }
+    }
+
+    @Test
+    void a_deleted_process_tree_and_a_step_without_a_process_are_named_by_the_check_of_everything() throws Exception {
+        String diagram = asOwner(
+                List.of(
+                        "CREATE TABLE lost_process AS SELECT * FROM act_hi_procinst WHERE root_proc_inst_id_ ="
+                                + " (SELECT min(id_) FROM act_hi_procinst WHERE proc_def_key_ = 'project-gating')",
+                        "CREATE TABLE lost_step AS SELECT * FROM act_hi_actinst WHERE proc_inst_id_ IN (SELECT id_ FROM lost_process)",
+                        "DELETE FROM act_hi_actinst WHERE id_ IN (SELECT id_ FROM lost_step)",
+                        "DELETE FROM act_hi_procinst WHERE id_ IN (SELECT id_ FROM lost_process)",
+                        """
+                        INSERT INTO act_hi_actinst (id_, proc_def_id_, proc_def_key_, proc_inst_id_, execution_id_, act_id_, act_type_, start_time_)
+                        VALUES ('forged', 'none', 'unknown-model', 'none', 'none', 'Task_Forged', 'userTask', '2020-01-01')
+                        """),
+                "SELECT '/projects/' || business_key_ || '/diagram' FROM lost_process WHERE id_ = root_proc_inst_id_");
+        try {
+            assertThat(page("auditor", "/audit/verification"))
+                    .contains(diagram, "se borró de la tabla", "Task_Forged · se insertó en la tabla")
+                    .doesNotContain("Todo está íntegro");
+            assertThat(page("auditor", "/")).contains("Paso de un proceso");
+        } finally {
+            asOwner(
+                    List.of(
+                            "DELETE FROM act_hi_actinst WHERE id_ = 'forged'",
+                            "INSERT INTO act_hi_procinst SELECT * FROM lost_process",
+                            "INSERT INTO act_hi_actinst SELECT * FROM lost_step",
+                            "DROP TABLE lost_process, lost_step"),
+                    "SELECT 1");
+        }
+        assertThat(records.compare()).isEmpty();
+    }
+
+    @Test
+    void a_changed_project_is_marked_in_its_closing_report() throws Exception {
+        String closed = "(SELECT min(id::text)::uuid FROM project WHERE status = 'CLOSED')";
+        String project = asOwner(List.of(), "SELECT '/projects/' || " + closed);
+        assertThat(printed(project + "/report.pdf")).doesNotContain("Advertencia:");
+
+        asOwner(List.of("UPDATE project SET name = name || '!' WHERE id = " + closed), "SELECT 1");
+        try {
+            records.compare();
+            assertThat(printed(project + "/report.pdf")).contains("Advertencia:");
+        } finally {
+            asOwner(List.of("UPDATE project SET name = left(name, -1) WHERE id = " + closed), "SELECT 1");
+        }
+        assertThat(records.compare()).isEmpty();
+    }
+
+    private String printed(String path) throws Exception {
+        try (var document = Loader.loadPDF(Answer.bytes(mvc, 200, get(path).with(as.visitor("auditor"))))) {
+            return new PDFTextStripper().getText(document);
+        }
     }
 
     @Test

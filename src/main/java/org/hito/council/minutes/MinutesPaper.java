@@ -1,5 +1,6 @@
 package org.hito.council.minutes;
 
+import org.hito.audit.record.KnownDifferences;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
@@ -32,6 +33,7 @@ public class MinutesPaper {
     private final People people;
     private final MessageSource texts;
     private final CommunityCalendar calendar;
+    private final KnownDifferences differences;
 
     MinutesPaper(
             MinutesTable table,
@@ -41,7 +43,8 @@ public class MinutesPaper {
             PdfPrinter printer,
             People people,
             MessageSource texts,
-            CommunityCalendar calendar) {
+            CommunityCalendar calendar, KnownDifferences differences) {
+        this.differences = differences;
         this.table = table;
         this.signed = signed;
         this.proofs = proofs;
@@ -58,7 +61,7 @@ public class MinutesPaper {
         if (paper.isPresent() && !signed.intact(minutes, language, paper.get())) {
             throw new MinutesChanged(minutes);
         }
-        return paper.orElseGet(() -> print(minutes, null, language));
+        return paper.orElseGet(() -> print(minutes, null, language, !differences.on("/minutes/" + minutes.id()).isEmpty()));
     }
 
     /** The same, changed or not: for a proof, whose reader holds it against the trail. */
@@ -77,12 +80,17 @@ public class MinutesPaper {
     }
 
     byte[] print(Minutes minutes, @Nullable String checkpoint, String language) {
+        return print(minutes, checkpoint, language, false);
+    }
+
+    private byte[] print(Minutes minutes, @Nullable String checkpoint, String language, boolean warned) {
         Locale locale = Locale.forLanguageTag(language);
         MinutesText text = minutes.in(language);
         MinutesClosing closing = closing(minutes, checkpoint, locale);
         Map<String, Object> values = new HashMap<>();
         values.put("language", language);
         values.put("text", text);
+        values.put("warned", warned);
         values.put("closing", closing);
         values.put("running", text.title() + " · " + text.body());
         return printer.print(

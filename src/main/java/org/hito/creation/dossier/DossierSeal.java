@@ -30,14 +30,16 @@ public class DossierSeal {
 
     /** @param changed its files that are no longer what they were */
     boolean intact(FrozenDossier dossier, Set<String> changed) {
+        String sha256 = Sha256.hex(dossier.content());
         return changed.isEmpty()
+                && sha256.equals(dossier.sha256())
                 && history.find(
                                 Stream.initiative(dossier.initiative()),
                                 "initiative.milestone-submitted",
                                 "item",
                                 dossier.item().toString())
                         .map(it -> it.data() == null ? null : it.data().get("sha256"))
-                        .filter(Sha256.hex(dossier.content())::equals)
+                        .filter(sha256::equals)
                         .isPresent();
     }
 

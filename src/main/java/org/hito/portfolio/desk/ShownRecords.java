@@ -138,7 +138,7 @@ class ShownRecords implements SummaryPages {
             "/bodies", Set.of("body", SEAT),
             "/charges", Set.of("charge", "payment"),
             "/conditions", Set.of(CONDITION),
-            "/decisions", Set.of(RESOLUTION, CONDITION),
+            "/decisions", Set.of(RESOLUTION, CONDITION, "ballot"),
             "/initiatives", Set.of("initiative", "milestone"),
             "/minutes", Set.of("minutes", "agreed-task"),
             "/people", Set.of(SEAT),

@@ -44,9 +44,11 @@ public class TrailSearch {
             "upkeep",
             "audit.copy-joined",
             "audit.earlier-facts-told",
+            "audit.earlier-steps-recorded",
             "audit.restored",
             "audit.restored-elsewhere",
             "audit.search-mended",
+            "audit.steps-recorded",
             "audit.stopped-suddenly");
 
     /** Who was given or lost a part in the community, a body or an initiative: told in the histories of all three. */

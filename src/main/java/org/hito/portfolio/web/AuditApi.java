@@ -4,9 +4,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
-import java.util.List;
 import java.util.Objects;
-import org.hito.audit.Difference;
 import org.hito.audit.Stream;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
@@ -20,7 +18,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The auditor's desk by API: sign-ins, refusals and reads in the system's stream, every other stream, and their checks. */
+/** The auditor's desk by API: sign-ins, refusals and reads in the system's stream, and every other stream. */
 @RestController
 @RequestMapping("/api/audit")
 class AuditApi {
@@ -82,20 +80,6 @@ class AuditApi {
     @Operation(operationId = "auditEntry", summary = "One entry of a stream")
     EntryJson entry(@PathVariable String stream, @PathVariable String seq) {
         return EntryJson.of(desk.entry(new Stream(stream), seq), calendar);
-    }
-
-    @GetMapping("/verification")
-    @Operation(operationId = "auditVerification", summary = "Recomputes every stream and tells which are not whole")
-    List<VerdictJson> verification() {
-        return desk.verifyAll().stream().map(it -> VerdictJson.of(it, calendar)).toList();
-    }
-
-    @GetMapping("/records")
-    @Operation(
-            operationId = "auditRecords",
-            summary = "Compares ballots, money, seats, minutes and files with the trail and tells what differs")
-    List<Difference> records() {
-        return desk.differences();
     }
 
     private @Nullable Instant begin(@Nullable LocalDate day) {

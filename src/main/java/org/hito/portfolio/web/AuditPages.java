@@ -1,13 +1,10 @@
 package org.hito.portfolio.web;
 
 import java.time.LocalDate;
-import java.util.List;
 import java.util.Objects;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.History;
 import org.hito.audit.Stream;
-import org.hito.audit.TrailVerifier;
-import org.hito.audit.record.SearchCheck;
 import org.hito.council.body.Body;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
@@ -25,7 +22,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The auditor's desk: all streams, whether they are whole, who signed in, who was refused and who read what. */
+/** The auditor's desk: all streams, who signed in, who was refused and who read what. */
 @Controller
 @RequestMapping("/audit")
 class AuditPages {
@@ -40,31 +37,25 @@ class AuditPages {
     private static final String BODY = "body:";
 
     private final TrailDesk desk;
-    private final AuditDifferences differences;
     private final TrailNames names;
     private final EntryPages pages;
     private final Checkpoints checkpoints;
-    private final SearchCheck search;
     private final CommunityCalendar calendar;
     private final MessageSource messages;
 
     AuditPages(
             TrailDesk desk,
-            AuditDifferences differences,
             TrailNames names,
             EntryPages pages,
             Checkpoints checkpoints,
-            SearchCheck search,
             CommunityCalendar calendar,
             MessageSource messages) {
         this.messages = messages;
         this.calendar = calendar;
         this.checkpoints = checkpoints;
-        this.search = search;
         this.names = names;
         this.pages = pages;
         this.desk = desk;
-        this.differences = differences;
     }
 
     @GetMapping
@@ -139,26 +130,6 @@ class AuditPages {
         model.addAttribute("stream", names.ofStream(stream));
         model.addAttribute("alarms", checkpoints.alarms(new Stream(stream)));
         return pages.show(desk.entry(new Stream(stream), seq), "/audit/streams/" + stream, true, model);
-    }
-
-    @GetMapping("/verification")
-    String verification(Model model) {
-        List<TrailVerifier.Verdict> verdicts = desk.verifyAll();
-        model.addAttribute("verdicts", verdicts);
-        model.addAttribute(
-                "entries",
-                verdicts.stream().mapToLong(TrailVerifier.Verdict::entries).sum());
-        model.addAttribute("broken", verdicts.stream().filter(it -> !it.whole()).toList());
-        model.addAttribute(
-                "mended",
-                java.util.stream.Stream.concat(
-                                verdicts.stream()
-                                        .filter(TrailVerifier.Verdict::whole)
-                                        .flatMap(it -> it.mended().stream()),
-                                search.mended().stream())
-                        .toList());
-        model.addAttribute("differences", differences.lines(desk.differences()));
-        return "portfolio/audit-verification";
     }
 
     private static @Nullable String path(String stream) {

@@ -2,19 +2,13 @@ package org.hito.portfolio.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.LocalDate;
-import org.hito.audit.Stream;
-import org.hito.audit.TrailVerifier;
-import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Phase;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.portfolio.InitiativeHistory;
 import org.hito.portfolio.InitiativeHistory.Filter;
-import org.hito.portfolio.ReadingTrail;
 import org.hito.portfolio.TrailDesk;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
@@ -30,23 +24,14 @@ import org.springframework.web.bind.annotation.RestController;
 class HistoryApi {
 
     private final InitiativeHistory history;
-    private final InitiativeAccess access;
-    private final TrailVerifier verifier;
-    private final ReadingTrail reading;
     private final TrailDesk desk;
     private final CommunityCalendar calendar;
 
     HistoryApi(
             InitiativeHistory history,
-            InitiativeAccess access,
-            TrailVerifier verifier,
-            ReadingTrail reading,
             TrailDesk desk,
             CommunityCalendar calendar) {
         this.history = history;
-        this.access = access;
-        this.verifier = verifier;
-        this.reading = reading;
         this.desk = desk;
         this.calendar = calendar;
     }
@@ -78,19 +63,5 @@ class HistoryApi {
     @Operation(operationId = "initiativeHistoryEntry", summary = "One entry of the history of an initiative")
     EntryJson entry(@PathVariable String id, @PathVariable String seq) {
         return EntryJson.of(history.entry(Ids.ofInitiative(id), seq), calendar);
-    }
-
-    @GetMapping("/verification")
-    @Operation(
-            operationId = "verifyInitiativeHistory",
-            summary = "Whether the chain of entries is whole; for the auditor")
-    VerdictJson verification(@PathVariable String id) {
-        var initiative = access.visible(Ids.ofInitiative(id));
-        if (access.sight(initiative) != Sight.AUDIT) {
-            throw new NotAllowed("problem.auditor-only");
-        }
-        var verdict = verifier.verify(Stream.initiative(initiative.id()));
-        reading.verified("/api/initiatives/" + id, verdict.whole());
-        return VerdictJson.of(verdict, calendar);
     }
 }

@@ -4,18 +4,15 @@ import java.util.List;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.Stream;
 import org.hito.audit.TrailAlarm;
-import org.hito.audit.TrailVerifier;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.InitiativeFrame;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Phase;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.PageLimit;
 import org.hito.portfolio.InitiativeHistory;
 import org.hito.portfolio.InitiativeHistory.Filter;
-import org.hito.portfolio.ReadingTrail;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -32,9 +29,7 @@ class HistoryPages {
     private final InitiativeFrames frames;
     private final InitiativeHistory history;
     private final EntryPages pages;
-    private final TrailVerifier verifier;
     private final Checkpoints checkpoints;
-    private final ReadingTrail readingTrail;
     private final FoldedHistory folded;
     private final CommunityCalendar calendar;
 
@@ -42,17 +37,13 @@ class HistoryPages {
             InitiativeFrames frames,
             InitiativeHistory history,
             EntryPages pages,
-            TrailVerifier verifier,
             Checkpoints checkpoints,
-            ReadingTrail readingTrail,
             FoldedHistory folded,
             CommunityCalendar calendar) {
         this.frames = frames;
         this.history = history;
         this.pages = pages;
-        this.verifier = verifier;
         this.checkpoints = checkpoints;
-        this.readingTrail = readingTrail;
         this.folded = folded;
         this.calendar = calendar;
     }
@@ -93,19 +84,5 @@ class HistoryPages {
     /** Whoever reads what was changed outside Hito is told so on the same page. */
     private List<TrailAlarm> alarms(InitiativeFrame frame) {
         return checkpoints.alarms(Stream.initiative(frame.id()));
-    }
-
-    /** Recomputes the chain from its first entry; for the auditor. */
-    @GetMapping("/verification")
-    String verification(@PathVariable String id, Model model) {
-        InitiativeFrame frame = frames.of(Ids.ofInitiative(id));
-        if (frame.sight() != Sight.AUDIT) {
-            throw new NotAllowed("problem.auditor-only");
-        }
-        var verdict = verifier.verify(Stream.initiative(frame.id()));
-        readingTrail.verified(frame.path(), verdict.whole());
-        model.addAttribute("initiative", frame);
-        model.addAttribute("verdict", verdict);
-        return "portfolio/verification";
     }
 }

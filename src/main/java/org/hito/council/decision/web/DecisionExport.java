@@ -1,11 +1,11 @@
 package org.hito.council.decision.web;
 
+import java.util.ArrayList;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.stream.Stream;
 import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionFilter;
 import org.hito.council.decision.DecisionRegister;
@@ -89,9 +89,11 @@ class DecisionExport {
 
     private void csv(DecisionFilter filter, PrintWriter out) {
         out.write('\ufeff');
-        out.write(Csv.line(
-                Stream.concat(COLUMNS.stream(), IN_WORDS.stream().map(it -> say("council.decisions.column." + it)))
-                        .toArray()));
+        List<String> header = new ArrayList<>(COLUMNS);
+        IN_WORDS.forEach(it -> header.add(say("council.decisions.column." + it)));
+        // last, so that the other columns keep their positions
+        header.add("integrity_warning");
+        out.write(Csv.line(header.toArray()));
         PageOf.all(after -> register.page(filter, after, PageLimit.MAX).with(views::of))
                 .forEach(it -> out.write(line(it)));
     }
@@ -127,7 +129,8 @@ class DecisionExport {
                 moments.day(it.decidedAt().toInstant()),
                 say("status." + it.outcome()),
                 it.phase() == null ? null : say("Phase." + it.phase()),
-                say(it.inSession() ? "council.decision.in-session" : "council.decision.in-writing"));
+                say(it.inSession() ? "council.decision.in-session" : "council.decision.in-writing"),
+                it.integrityWarning());
     }
 
     private String say(String key) {

@@ -1,5 +1,6 @@
 package org.hito.council.decision.web;
 
+import org.hito.council.decision.DecisionWarnings;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
@@ -46,7 +47,8 @@ class DecisionSheet {
             String way,
             String votes,
             @Nullable String note,
-            String review) {}
+            String review,
+            boolean warned) {}
 
     private final DecisionRegister register;
     private final ChosenOf chosenOf;
@@ -56,6 +58,7 @@ class DecisionSheet {
     private final Moments moments;
     private final MessageSource texts;
     private final Clock clock;
+    private final DecisionWarnings warnings;
 
     DecisionSheet(
             DecisionRegister register,
@@ -65,7 +68,8 @@ class DecisionSheet {
             Bodies bodies,
             Moments moments,
             MessageSource texts,
-            Clock clock) {
+            Clock clock, DecisionWarnings warnings) {
+        this.warnings = warnings;
         this.register = register;
         this.chosenOf = chosenOf;
         this.printer = printer;
@@ -87,11 +91,13 @@ class DecisionSheet {
             next = page.next();
         } while (next != null && found.size() < LONGEST);
         Map<UUID, List<String>> chosen = chosenOf.all(found);
+        Map<UUID, String> warned = warnings.of(found);
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("language", language.getLanguage());
         values.put("asked", asked(filter));
         values.put(
-                "lines", found.stream().map(it -> line(it, chosen.get(it.id()))).toList());
+                "lines", found.stream().map(it -> line(it, chosen.get(it.id()), warned.containsKey(it.id()))).toList());
+        values.put("warned", !warned.isEmpty());
         values.put(
                 "made",
                 say("council.sheet.made", moments.moment(now), people.current().displayName()));
@@ -137,7 +143,7 @@ class DecisionSheet {
                 .orElse(id.toString());
     }
 
-    private Line line(Decision it, @Nullable List<String> chosen) {
+    private Line line(Decision it, @Nullable List<String> chosen, boolean warned) {
         Decision.About about = it.initiative();
         return new Line(
                 it.title(),
@@ -150,7 +156,8 @@ class DecisionSheet {
                 say(it.inSession() ? "council.decision.in-session" : "council.decision.in-writing"),
                 votes(it),
                 note(it),
-                review(it.review()));
+                review(it.review()),
+                warned);
     }
 
     private String outcome(Decision it, @Nullable List<String> chosen) {

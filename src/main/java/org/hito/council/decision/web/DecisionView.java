@@ -1,5 +1,6 @@
 package org.hito.council.decision.web;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.util.List;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param chosen names of what an election or a choice came to, or null where it was decided by yes or no
  * @param papersClosed the reader has a conflict of interest and reads no papers
  * @param may what the reader may do now: review
+ * @param integrityWarning present only if the decision is known to differ from the audit log, or its audit log is broken
  */
 public record DecisionView(
         UUID id,
@@ -56,7 +58,8 @@ public record DecisionView(
         @Nullable ReviewView review,
         @Nullable List<String> chosen,
         boolean papersClosed,
-        List<String> may) {
+        List<String> may,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String integrityWarning) {
 
     /**
      * @param date null where it was looked at and no further day is planned

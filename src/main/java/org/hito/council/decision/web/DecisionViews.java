@@ -1,5 +1,6 @@
 package org.hito.council.decision.web;
 
+import org.hito.council.decision.DecisionWarnings;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +28,10 @@ class DecisionViews {
     private final ChosenOf chosenOf;
     private final People people;
     private final CommunityCalendar calendar;
+    private final DecisionWarnings warnings;
 
-    DecisionViews(ReviewDecision review, ChosenOf chosenOf, People people, CommunityCalendar calendar) {
+    DecisionViews(ReviewDecision review, ChosenOf chosenOf, People people, CommunityCalendar calendar, DecisionWarnings warnings) {
+        this.warnings = warnings;
         this.review = review;
         this.chosenOf = chosenOf;
         this.people = people;
@@ -42,10 +45,11 @@ class DecisionViews {
     List<DecisionView> of(Collection<Decision> decisions) {
         Map<UUID, PersonView> names = names(decisions);
         Map<UUID, List<String>> chosen = chosenOf.all(decisions);
+        Map<UUID, String> warned = warnings.of(decisions);
         Reviewer reader = review.reviewer(decisions);
         return decisions.stream()
                 .map(it -> view(
-                        it, names, chosen.get(it.id()), review.leave(it, reader).isGiven() ? ACTS : List.of()))
+                        it, names, chosen.get(it.id()), review.leave(it, reader).isGiven() ? ACTS : List.of(), warned.get(it.id())))
                 .toList();
     }
 
@@ -57,7 +61,7 @@ class DecisionViews {
     }
 
     private DecisionView view(
-            Decision it, Map<UUID, PersonView> names, @Nullable List<String> chosen, List<String> may) {
+            Decision it, Map<UUID, PersonView> names, @Nullable List<String> chosen, List<String> may, @Nullable String warning) {
         return new DecisionView(
                 it.id(),
                 it.item(),
@@ -84,7 +88,8 @@ class DecisionViews {
                 review(it, names),
                 chosen,
                 it.papersClosed(),
-                may);
+                may,
+                warning);
     }
 
     private DecisionView.@Nullable ReviewView review(Decision decision, Map<UUID, PersonView> names) {

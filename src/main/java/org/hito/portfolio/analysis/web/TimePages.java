@@ -1,5 +1,6 @@
 package org.hito.portfolio.analysis.web;
 
+import org.hito.audit.record.KnownDifferences;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
@@ -34,20 +35,23 @@ class TimePages {
             "analysis.times.median.days",
             "analysis.times.longest.days",
             "analysis.times.waiting",
-            "analysis.times.since");
+            "analysis.times.since",
+            "integrity.warning.column");
 
     private final TimesOfSteps times;
     private final InitiativeFrames frames;
     private final TookWords took;
     private final SheetDownload sheets;
     private final CommunityCalendar calendar;
+    private final KnownDifferences differences;
 
     TimePages(
             TimesOfSteps times,
             InitiativeFrames frames,
             TookWords took,
             SheetDownload sheets,
-            CommunityCalendar calendar) {
+            CommunityCalendar calendar, KnownDifferences differences) {
+        this.differences = differences;
         this.times = times;
         this.frames = frames;
         this.took = took;
@@ -99,15 +103,16 @@ class TimePages {
             throws IOException {
         Asked asked = asked(id, model);
         Shown shown = times.show(asked);
+        String warning = differences.on(base(asked)).isEmpty() ? null : differences.warning();
         sheets.send(
                 base(asked) + "?model=" + shown.model(),
                 "times-" + shown.model(),
                 COLUMNS,
-                shown.lines().stream().map(this::cells),
+                shown.lines().stream().map(it -> cells(it, warning)),
                 response);
     }
 
-    private List<@Nullable Object> cells(Line line) {
+    private List<@Nullable Object> cells(Line line, @Nullable String warning) {
         Taken taken = line.taken();
         return Arrays.<@Nullable Object>asList(
                 line.name(),
@@ -115,7 +120,8 @@ class TimePages {
                 days(taken.median()),
                 days(taken.longest()),
                 taken.waiting(),
-                taken.since() == null ? null : calendar.dayOf(taken.since()));
+                taken.since() == null ? null : calendar.dayOf(taken.since()),
+                warning);
     }
 
     /** With one decimal, so that a sheet calculates with it. */

@@ -1,5 +1,6 @@
 package org.hito.project.paper.web;
 
+import org.hito.audit.record.KnownDifferences;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -46,6 +47,7 @@ class ClosingReport {
     private final Amounts amounts;
     private final Moments moments;
     private final MessageSource texts;
+    private final KnownDifferences differences;
 
     ClosingReport(
             ReadProject read,
@@ -53,7 +55,8 @@ class ClosingReport {
             PdfPrinter printer,
             Amounts amounts,
             Moments moments,
-            MessageSource texts) {
+            MessageSource texts, KnownDifferences differences) {
+        this.differences = differences;
         this.read = read;
         this.entries = entries;
         this.printer = printer;
@@ -74,6 +77,7 @@ class ClosingReport {
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("language", language.getLanguage());
         values.put("project", project);
+        values.put("warned", !differences.on("/projects/" + id).isEmpty());
         values.put("closed", say("project.report.closed", moments.day(closed), deciders(project)));
         values.put("lessons", text(told, "lessons"));
         values.put("continuation", text(told, "continuation"));

@@ -1,7 +1,7 @@
-package org.hito.portfolio.web;
+package org.hito.portfolio.integrity.web;
 
+import org.hito.audit.record.KnownDifferences;
 import jakarta.servlet.http.HttpServletResponse;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -11,17 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.hito.audit.Difference;
 import org.hito.audit.History.Place;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.record.EarlierRecords;
 import org.hito.audit.record.SummaryCheck;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.PastMoment;
 import org.hito.portfolio.DifferenceWords;
 import org.hito.portfolio.DifferenceWords.Line;
 import org.hito.portfolio.InitiativeHistory.Told;
@@ -53,24 +48,20 @@ public class AuditDifferences {
     private final DifferenceWords words;
     private final TrailNames trailNames;
     private final RecordCheck check;
-    private final EarlierRecords earlier;
-    private final CommunityCalendar calendar;
     private final SummaryCheck summaries;
     private final People people;
+    private final KnownDifferences known;
 
     AuditDifferences(
             DifferenceWords words,
             TrailNames trailNames,
             RecordCheck check,
-            EarlierRecords earlier,
-            CommunityCalendar calendar,
             SummaryCheck summaries,
-            People people) {
+            People people, KnownDifferences known) {
+        this.known = known;
         this.words = words;
         this.trailNames = trailNames;
         this.check = check;
-        this.earlier = earlier;
-        this.calendar = calendar;
         this.summaries = summaries;
         this.people = people;
     }
@@ -93,21 +84,14 @@ public class AuditDifferences {
             found.addAll(check.on(page));
             found.addAll(summaries.on(page));
         }
-        Instant past = PastMoment.read();
-        List<Difference> known = past == null ? check.last() : earlier.on(calendar.dayOf(past));
-        if (!known.isEmpty()) {
-            Predicate<Difference> summary = summaries.shownOn(page);
-            known.stream()
-                    .filter(it -> page.equals(it.path()) || summary.test(it))
-                    .forEach(found::add);
-        }
-        return new Shown(!found.isEmpty(), audits && !found.isEmpty() ? lines(List.copyOf(found)) : List.of());
+        found.addAll(known.on(page));
+        return new Shown(!found.isEmpty(), audits && !found.isEmpty() ? words.lines(List.copyOf(found)) : List.of());
     }
 
     /** Some of what the last comparison found, of each kind one before there are two. What differs in several values is one thing. */
     public Things things() {
         Map<List<Object>, Difference> things = new LinkedHashMap<>();
-        Stream.concat(check.last().stream(), earlier.last().stream())
+        known.all()
                 .forEach(it -> things.putIfAbsent(List.of(it.kind(), it.stream(), it.seq(), text(it.path())), it));
         Map<String, Integer> ofKind = new HashMap<>();
         Map<Difference, Integer> turns = new IdentityHashMap<>();
@@ -149,10 +133,6 @@ public class AuditDifferences {
 
     private boolean audits() {
         return people.current().has(Role.AUDITOR);
-    }
-
-    List<Line> lines(List<Difference> differences) {
-        return words.lines(differences);
     }
 
     private static String text(@Nullable String value) {

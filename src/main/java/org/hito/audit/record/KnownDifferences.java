@@ -1,0 +1,84 @@
+package org.hito.audit.record;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Predicate;
+import org.hito.audit.Checkpoints;
+import org.hito.audit.Difference;
+import org.hito.audit.RecordCheck;
+import org.hito.audit.Stream;
+import org.hito.audit.TrailAlarm;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.PastMoment;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/**
+ * What the comparisons with the audit log have found so far. Every verdict and every warning on a page, in a file or in the API
+ * comes from here. While nothing is known to differ, no method reads the database.
+ */
+@Component
+public class KnownDifferences {
+
+    private final RecordCheck records;
+    private final EarlierRecords earlier;
+    private final SummaryCheck summaries;
+    private final Checkpoints checkpoints;
+    private final CommunityCalendar calendar;
+    private final MessageSource texts;
+
+    KnownDifferences(
+            RecordCheck records,
+            EarlierRecords earlier,
+            SummaryCheck summaries,
+            Checkpoints checkpoints,
+            CommunityCalendar calendar,
+            MessageSource texts) {
+        this.records = records;
+        this.earlier = earlier;
+        this.summaries = summaries;
+        this.checkpoints = checkpoints;
+        this.calendar = calendar;
+        this.texts = texts;
+    }
+
+    /** Those of today and of earlier days. */
+    public List<Difference> all() {
+        return java.util.stream.Stream.concat(records.last().stream(), earlier.last().stream())
+                .toList();
+    }
+
+    /** Those of the day that is being read. The process history of an earlier day is computed from today's rows. */
+    public List<Difference> current() {
+        Instant past = PastMoment.read();
+        return past == null
+                ? records.last()
+                : java.util.stream.Stream.concat(
+                                earlier.on(calendar.dayOf(past)).stream(),
+                                records.last().stream().filter(it -> Difference.PROCESS_KINDS.contains(it.kind())))
+                        .toList();
+    }
+
+    /** Those that concern what this page shows. */
+    public List<Difference> on(String page) {
+        List<Difference> known = current();
+        if (known.isEmpty()) {
+            return known;
+        }
+        Predicate<Difference> summary = summaries.shownOn(page);
+        return known.stream()
+                .filter(it -> page.equals(it.path()) || summary.test(it))
+                .toList();
+    }
+
+    /** Whether the stream has an alarm. Its entries then prove nothing, even where the tables agree with them. */
+    public boolean isBroken(Stream stream) {
+        return checkpoints.alarms(stream).stream().anyMatch(TrailAlarm::stands);
+    }
+
+    /** The warning for files and the API, in the reader's language. It gives no values, which only auditors may read. */
+    public String warning() {
+        return texts.getMessage("integrity.warning", null, LocaleContextHolder.getLocale());
+    }
+}
