@@ -1,6 +1,5 @@
 package org.hito.audit;
 
-import org.hito.audit.Trail.EngineRow;
 import java.security.SecureRandom;
 import java.sql.Timestamp;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.hito.audit.ChainedTrail.Pending;
 import org.hito.audit.HeadLog.Step;
+import org.hito.audit.Trail.EngineRow;
 import org.hito.audit.commit.CheckpointKey;
 import org.hito.audit.commit.Commit;
 import org.hito.audit.commit.KeptKey;

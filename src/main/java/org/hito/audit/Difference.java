@@ -1,10 +1,10 @@
 package org.hito.audit;
 
-import org.hito.platform.Ids;
-import java.util.UUID;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.Map;
+import java.util.UUID;
+import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 
 /**

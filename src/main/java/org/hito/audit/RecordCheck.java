@@ -125,7 +125,9 @@ public class RecordCheck {
                         .filter(it -> !it.repeated())
                         .map(Kind::name)
                         .collect(Collectors.toSet());
-                remember(it -> page.equals(it.path()) && !records.contains(it.kind()) || isComparedAgain(page, it), found);
+                remember(
+                        it -> page.equals(it.path()) && !records.contains(it.kind()) || isComparedAgain(page, it),
+                        found);
             }
             return found;
         }

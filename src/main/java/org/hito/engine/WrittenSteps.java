@@ -1,13 +1,13 @@
 package org.hito.engine;
 
-import org.springframework.util.function.SingletonSupplier;
-import org.hito.engine.history.HistoryValues;
-import org.hito.audit.Trail;
 import java.util.function.Supplier;
 import org.camunda.bpm.engine.impl.db.entitymanager.DbEntityManager;
 import org.camunda.bpm.engine.impl.history.event.HistoricActivityInstanceEventEntity;
 import org.camunda.bpm.engine.impl.history.event.HistoryEvent;
 import org.camunda.bpm.engine.impl.history.handler.DbHistoryEventHandler;
+import org.hito.audit.Trail;
+import org.hito.engine.history.HistoryValues;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Notes the end of a step without reading when it began. The engine does so to write how long it took beside both moments, and

@@ -1,11 +1,10 @@
 package org.hito.portfolio;
 
-import org.hito.engine.Models;
-import java.util.Locale;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -20,6 +19,7 @@ import org.hito.audit.History;
 import org.hito.audit.History.Place;
 import org.hito.audit.TrailedRecords;
 import org.hito.document.FilePlaces;
+import org.hito.engine.Models;
 import org.hito.platform.Ids;
 import org.hito.platform.past.Past;
 import org.hito.portfolio.InitiativeHistory.Told;
@@ -86,7 +86,8 @@ public class DifferenceWords {
             EntryCheck check,
             Past past,
             MessageSource messages,
-            JsonMapper json, Models models) {
+            JsonMapper json,
+            Models models) {
         this.models = models;
         this.sentences = sentences;
         this.told = told;

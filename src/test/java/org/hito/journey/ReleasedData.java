@@ -2,9 +2,6 @@ package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterAll;
-import org.hito.engine.history.HistoryMismatch;
-import org.hito.engine.history.HistoryCheck;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,10 +20,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.hito.engine.history.HistoryCheck;
+import org.hito.engine.history.HistoryMismatch;
 import org.hito.platform.MovableClock;
 import org.hito.proof.UnpackedProof;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,6 @@ package org.hito.keeping;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
-import org.hito.engine.history.HistoryMismatch;
-import org.hito.engine.history.HistoryCheck;
 import com.jayway.jsonpath.JsonPath;
 import java.sql.Timestamp;
 import java.time.Duration;
@@ -17,6 +15,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.hito.engine.history.HistoryCheck;
+import org.hito.engine.history.HistoryMismatch;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;

@@ -1,6 +1,5 @@
 package org.hito.council.minutes;
 
-import org.hito.audit.record.KnownDifferences;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.audit.record.KnownDifferences;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.CommunityCalendar;
@@ -43,7 +43,8 @@ public class MinutesPaper {
             PdfPrinter printer,
             People people,
             MessageSource texts,
-            CommunityCalendar calendar, KnownDifferences differences) {
+            CommunityCalendar calendar,
+            KnownDifferences differences) {
         this.differences = differences;
         this.table = table;
         this.signed = signed;
@@ -61,7 +62,11 @@ public class MinutesPaper {
         if (paper.isPresent() && !signed.intact(minutes, language, paper.get())) {
             throw new MinutesChanged(minutes);
         }
-        return paper.orElseGet(() -> print(minutes, null, language, !differences.on("/minutes/" + minutes.id()).isEmpty()));
+        return paper.orElseGet(() -> print(
+                minutes,
+                null,
+                language,
+                !differences.on("/minutes/" + minutes.id()).isEmpty()));
     }
 
     /** The same, changed or not: for a proof, whose reader holds it against the trail. */

@@ -98,7 +98,8 @@ public final class HistoryValues {
 
     private static EngineRow row(HistoryEvent event, String id, Map<String, String> values) {
         String process = event.getProcessInstanceId();
-        return new EngineRow(Objects.requireNonNullElse(event.getRootProcessInstanceId(), process), process, id, values);
+        return new EngineRow(
+                Objects.requireNonNullElse(event.getRootProcessInstanceId(), process), process, id, values);
     }
 
     /** The engine prefixes the UUID with the element; archived steps keep the UUID alone. */

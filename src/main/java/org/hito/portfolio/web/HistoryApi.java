@@ -27,10 +27,7 @@ class HistoryApi {
     private final TrailDesk desk;
     private final CommunityCalendar calendar;
 
-    HistoryApi(
-            InitiativeHistory history,
-            TrailDesk desk,
-            CommunityCalendar calendar) {
+    HistoryApi(InitiativeHistory history, TrailDesk desk, CommunityCalendar calendar) {
         this.history = history;
         this.desk = desk;
         this.calendar = calendar;

@@ -28,7 +28,10 @@ class HistoryComparisonTest {
     void aChangedValueNamesTheEntryThatHoldsIt() {
         assertThat(compare(List.of(START, END), step(Map.of("started", MONDAY, "ended", MONDAY, "type", "b"))))
                 .extracting(
-                        HistoryMismatch::field, HistoryMismatch::logged, HistoryMismatch::stored, HistoryMismatch::entry)
+                        HistoryMismatch::field,
+                        HistoryMismatch::logged,
+                        HistoryMismatch::stored,
+                        HistoryMismatch::entry)
                 .containsExactly(tuple("ended", FRIDAY, MONDAY, new Place("body:1", 4)));
     }
 
@@ -49,9 +52,7 @@ class HistoryComparisonTest {
     @Test
     void onlyARowThatWasStartedCanBeMissing() {
         assertThat(compare(List.of(END))).isEmpty();
-        assertThat(compare(List.of(START)))
-                .extracting(HistoryMismatch::field)
-                .containsExactly(HistoryMismatch.DELETED);
+        assertThat(compare(List.of(START))).extracting(HistoryMismatch::field).containsExactly(HistoryMismatch.DELETED);
     }
 
     private static List<HistoryMismatch> compare(List<Logged> logged, EngineRow... stored) {

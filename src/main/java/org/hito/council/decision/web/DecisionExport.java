@@ -1,10 +1,10 @@
 package org.hito.council.decision.web;
 
-import java.util.ArrayList;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionFilter;

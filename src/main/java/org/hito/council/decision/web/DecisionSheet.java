@@ -1,6 +1,5 @@
 package org.hito.council.decision.web;
 
-import org.hito.council.decision.DecisionWarnings;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
@@ -20,6 +19,7 @@ import org.hito.council.decision.ChosenOf;
 import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionFilter;
 import org.hito.council.decision.DecisionRegister;
+import org.hito.council.decision.DecisionWarnings;
 import org.hito.identity.People;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -68,7 +68,8 @@ class DecisionSheet {
             Bodies bodies,
             Moments moments,
             MessageSource texts,
-            Clock clock, DecisionWarnings warnings) {
+            Clock clock,
+            DecisionWarnings warnings) {
         this.warnings = warnings;
         this.register = register;
         this.chosenOf = chosenOf;
@@ -96,7 +97,10 @@ class DecisionSheet {
         values.put("language", language.getLanguage());
         values.put("asked", asked(filter));
         values.put(
-                "lines", found.stream().map(it -> line(it, chosen.get(it.id()), warned.containsKey(it.id()))).toList());
+                "lines",
+                found.stream()
+                        .map(it -> line(it, chosen.get(it.id()), warned.containsKey(it.id())))
+                        .toList());
         values.put("warned", !warned.isEmpty());
         values.put(
                 "made",

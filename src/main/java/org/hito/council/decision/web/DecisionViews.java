@@ -1,6 +1,5 @@
 package org.hito.council.decision.web;
 
-import org.hito.council.decision.DecisionWarnings;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.decision.ChosenOf;
 import org.hito.council.decision.Decision;
+import org.hito.council.decision.DecisionWarnings;
 import org.hito.council.decision.ReviewDecision;
 import org.hito.council.decision.Reviewer;
 import org.hito.council.round.web.RoundView;
@@ -30,7 +30,12 @@ class DecisionViews {
     private final CommunityCalendar calendar;
     private final DecisionWarnings warnings;
 
-    DecisionViews(ReviewDecision review, ChosenOf chosenOf, People people, CommunityCalendar calendar, DecisionWarnings warnings) {
+    DecisionViews(
+            ReviewDecision review,
+            ChosenOf chosenOf,
+            People people,
+            CommunityCalendar calendar,
+            DecisionWarnings warnings) {
         this.warnings = warnings;
         this.review = review;
         this.chosenOf = chosenOf;
@@ -49,7 +54,11 @@ class DecisionViews {
         Reviewer reader = review.reviewer(decisions);
         return decisions.stream()
                 .map(it -> view(
-                        it, names, chosen.get(it.id()), review.leave(it, reader).isGiven() ? ACTS : List.of(), warned.get(it.id())))
+                        it,
+                        names,
+                        chosen.get(it.id()),
+                        review.leave(it, reader).isGiven() ? ACTS : List.of(),
+                        warned.get(it.id())))
                 .toList();
     }
 
@@ -61,7 +70,11 @@ class DecisionViews {
     }
 
     private DecisionView view(
-            Decision it, Map<UUID, PersonView> names, @Nullable List<String> chosen, List<String> may, @Nullable String warning) {
+            Decision it,
+            Map<UUID, PersonView> names,
+            @Nullable List<String> chosen,
+            List<String> may,
+            @Nullable String warning) {
         return new DecisionView(
                 it.id(),
                 it.item(),

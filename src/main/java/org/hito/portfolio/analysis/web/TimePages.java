@@ -1,12 +1,12 @@
 package org.hito.portfolio.analysis.web;
 
-import org.hito.audit.record.KnownDifferences;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import org.hito.audit.record.KnownDifferences;
 import org.hito.engine.StepTimes.Taken;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.CommunityCalendar;
@@ -50,7 +50,8 @@ class TimePages {
             InitiativeFrames frames,
             TookWords took,
             SheetDownload sheets,
-            CommunityCalendar calendar, KnownDifferences differences) {
+            CommunityCalendar calendar,
+            KnownDifferences differences) {
         this.differences = differences;
         this.times = times;
         this.frames = frames;

@@ -1,6 +1,5 @@
 package org.hito.portfolio.integrity.web;
 
-import org.hito.audit.record.KnownDifferences;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,6 +13,7 @@ import java.util.Set;
 import org.hito.audit.Difference;
 import org.hito.audit.History.Place;
 import org.hito.audit.RecordCheck;
+import org.hito.audit.record.KnownDifferences;
 import org.hito.audit.record.SummaryCheck;
 import org.hito.identity.People;
 import org.hito.identity.Role;
@@ -57,7 +57,8 @@ public class AuditDifferences {
             TrailNames trailNames,
             RecordCheck check,
             SummaryCheck summaries,
-            People people, KnownDifferences known) {
+            People people,
+            KnownDifferences known) {
         this.known = known;
         this.words = words;
         this.trailNames = trailNames;
@@ -91,8 +92,7 @@ public class AuditDifferences {
     /** Some of what the last comparison found, of each kind one before there are two. What differs in several values is one thing. */
     public Things things() {
         Map<List<Object>, Difference> things = new LinkedHashMap<>();
-        known.all()
-                .forEach(it -> things.putIfAbsent(List.of(it.kind(), it.stream(), it.seq(), text(it.path())), it));
+        known.all().forEach(it -> things.putIfAbsent(List.of(it.kind(), it.stream(), it.seq(), text(it.path())), it));
         Map<String, Integer> ofKind = new HashMap<>();
         Map<Difference, Integer> turns = new IdentityHashMap<>();
         things.values().forEach(it -> turns.put(it, ofKind.merge(it.kind(), 1, Integer::sum)));

@@ -1,6 +1,5 @@
 package org.hito.project.paper.web;
 
-import org.hito.audit.record.KnownDifferences;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.audit.record.KnownDifferences;
 import org.hito.inbox.FormEntries;
 import org.hito.inbox.FormEntry;
 import org.hito.platform.PdfPrinter;
@@ -55,7 +55,8 @@ class ClosingReport {
             PdfPrinter printer,
             Amounts amounts,
             Moments moments,
-            MessageSource texts, KnownDifferences differences) {
+            MessageSource texts,
+            KnownDifferences differences) {
         this.differences = differences;
         this.read = read;
         this.entries = entries;
