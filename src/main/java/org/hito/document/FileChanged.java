@@ -6,8 +6,8 @@ import org.springframework.http.HttpStatus;
 /** A file is no longer what is on record, so it is handed to nobody as that. */
 public class FileChanged extends ProblemException {
 
-    FileChanged(DocumentView document) {
-        this("problem.file-changed", document.name());
+    FileChanged(String name) {
+        this("problem.file-changed", name);
     }
 
     protected FileChanged(String code, Object name) {

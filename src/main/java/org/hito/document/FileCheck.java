@@ -1,23 +1,42 @@
 package org.hito.document;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.apache.tika.Tika;
+import org.hito.platform.BadInput;
+import org.hito.platform.Sha256;
+import org.springframework.core.io.InputStreamSource;
 import org.springframework.stereotype.Component;
 
-/** Looks at what a file is, not at what it says it is; whatever a browser could run is refused. Every refusal tells its reason. */
+/**
+ * Checks an uploaded file by its content, not by its name, and rejects whatever a browser could run. Every rejection gives its
+ * reason. The content is streamed several times and never held in memory.
+ */
 @Component
 public class FileCheck {
 
     private static final long MAX_UNPACKED = 300L << 20;
-    private static final int PDF_END = 1024 + 1;
     private static final List<String> ACTS = List.of("/JavaScript", "/JS ", "/JS(", "/Launch", "/RichMedia");
+    private static final String EMBEDDED = "/EmbeddedFile";
     private static final String TEST_VIRUS = "EICAR-STANDARD-ANTIVIRUS-TEST-FILE";
+    private static final String NUL = "\0";
+    private static final String HTML = "<html";
+    private static final String SCRIPT = "<script";
+    private static final List<String> MARKERS =
+            Stream.concat(ACTS.stream(), Stream.of(EMBEDDED, TEST_VIRUS, NUL)).toList();
 
     private static final Set<String> OLD_OFFICE = Set.of("doc", "xls", "ppt");
     private static final Set<String> WITH_MACROS = Set.of("docm", "xlsm", "pptm", "xlsb");
@@ -25,13 +44,24 @@ public class FileCheck {
     /** Reads its list of types, half a second's work, beside the rest of the start. */
     private final CompletableFuture<Tika> tika = CompletableFuture.supplyAsync(Tika::new);
 
-    /** The same for a file that is kept elsewhere. */
-    public String mediaType(String name, byte[] content) {
-        return check(name, content).mediaType;
+    /** @param content must return a new stream on each call */
+    public CheckedFile accept(String fileName, InputStreamSource content) {
+        MessageDigest digest = Sha256.digest();
+        try (InputStream in = new DigestInputStream(content.getInputStream(), digest)) {
+            long size = in.transferTo(OutputStream.nullOutputStream());
+            if (size == 0) {
+                throw new BadInput("problem.file-empty");
+            }
+            String name = UploadDocument.safe(fileName);
+            return new CheckedFile(
+                    name, check(name, content).mediaType, size, HexFormat.of().formatHex(digest.digest()), content);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The type of the file; {@link WrongFileType} if its name is not allowed or its content is something else. */
-    FileType check(String name, byte[] content) {
+    FileType check(String name, InputStreamSource content) throws IOException {
         String extension = FileType.extension(name);
         if (WITH_MACROS.contains(extension)) {
             throw new WrongFileType(OfficePackage.MACROS, name);
@@ -40,65 +70,76 @@ public class FileCheck {
             throw new WrongFileType(OldOffice.REFUSED, name);
         }
         FileType named = FileType.ofName(name).orElseThrow(() -> new WrongFileType("problem.file-type", name));
-        FileType type = named.image() ? image(content).orElse(named) : named;
-        wrong(type, content).ifPresent(reason -> {
+        TextScan bytes = TextScan.ofBytes(content, MARKERS, List.of(HTML, SCRIPT));
+        FileType type = named.image() ? image(bytes).orElse(named) : named;
+        wrong(name, type, content, bytes).ifPresent(reason -> {
             throw new WrongFileType(reason, name);
         });
         return type;
     }
 
     /** Telephones and messengers call a photograph by another one's name. */
-    private Optional<FileType> image(byte[] content) {
-        String detected = tika.join().detect(content).replaceFirst("^image/hei[cf].*", FileType.HEIC.mediaType);
+    private Optional<FileType> image(TextScan bytes) {
+        String detected = tika.join().detect(head(bytes)).replaceFirst("^image/hei[cf].*", FileType.HEIC.mediaType);
         return Arrays.stream(FileType.values())
                 .filter(it -> it.image() && it.mediaType.equals(detected))
                 .findFirst();
     }
 
-    /** Why it is not taken. */
-    private Optional<String> wrong(FileType type, byte[] content) {
-        if (new String(content, StandardCharsets.ISO_8859_1).contains(TEST_VIRUS)) {
+    /** The message key of the reason to reject the file. */
+    private Optional<String> wrong(String name, FileType type, InputStreamSource content, TextScan bytes)
+            throws IOException {
+        if (bytes.contains(TEST_VIRUS)) {
             return Optional.of("problem.file-virus");
         }
         if (type.main != null) {
-            return OfficePackage.wrong(content, type.main, MAX_UNPACKED);
+            return OfficePackage.wrong(name, content, type.main, MAX_UNPACKED);
         }
         if (type == FileType.PDF) {
-            return pdf(content);
+            return pdf(bytes);
         }
-        boolean fits = type.plain() ? text(content) : image(content).isPresent();
+        boolean fits = type.plain() ? text(content, bytes) : image(bytes).isPresent();
         return fits ? Optional.empty() : Optional.of(OfficePackage.OTHER);
     }
 
-    /** It begins and ends as a PDF and carries nothing that acts by itself. */
-    private Optional<String> pdf(byte[] content) {
-        String text = new String(content, StandardCharsets.ISO_8859_1);
-        boolean whole = text.startsWith("%PDF-")
-                && text.lastIndexOf("%%EOF") > text.length() - PDF_END
-                && !text.toLowerCase(Locale.ROOT).contains("<html")
-                && tika.join().detect(content).equals(FileType.PDF.mediaType);
+    /** A PDF has nothing before its header, no room for another file after its end, and no active content. */
+    private Optional<String> pdf(TextScan bytes) {
+        boolean whole = bytes.head().startsWith("%PDF-")
+                && (bytes.length() < TextScan.TAIL || bytes.tail().contains("%%EOF"))
+                && !bytes.contains(HTML)
+                && tika.join().detect(head(bytes)).equals(FileType.PDF.mediaType);
         if (!whole) {
             return Optional.of(OfficePackage.OTHER);
         }
-        if (ACTS.stream().anyMatch(text::contains)) {
+        if (ACTS.stream().anyMatch(bytes::contains)) {
             return Optional.of("problem.file-acts");
         }
-        return text.contains("/EmbeddedFile") ? Optional.of("problem.file-inside") : Optional.empty();
+        return bytes.contains(EMBEDDED) ? Optional.of("problem.file-inside") : Optional.empty();
     }
 
-    /** Text in any letters; in old ones nothing but a text goes without control characters. */
-    private boolean text(byte[] content) {
-        String bytes = new String(content, StandardCharsets.ISO_8859_1);
-        Optional<String> sure = TextLetters.sure(content);
-        String text = sure.orElse(bytes);
-        String detected = tika.join().detect(text.getBytes(StandardCharsets.UTF_8));
-        return text.indexOf('\0') < 0
-                && (sure.isPresent() || bytes.chars().noneMatch(FileCheck::control))
+    /** Text in any encoding. In a legacy encoding, only the absence of control characters shows that it is text. */
+    private boolean text(InputStreamSource content, TextScan bytes) throws IOException {
+        Optional<TextScan> unicode = unicode(content, bytes);
+        TextScan text = unicode.orElse(bytes);
+        String detected =
+                tika.join().detect(TextLetters.withoutMark(text.head()).getBytes(StandardCharsets.UTF_8));
+        return !text.contains(NUL)
+                && (unicode.isPresent() || !bytes.hasControlCharacter())
                 && (detected.equals("text/plain") || detected.equals("application/octet-stream"))
-                && !(text + bytes).toLowerCase(Locale.ROOT).contains("<script");
+                && !text.contains(SCRIPT)
+                && !bytes.contains(SCRIPT);
     }
 
-    private static boolean control(int letter) {
-        return letter < ' ' && !Character.isWhitespace(letter) || letter == 0x7f;
+    private static Optional<TextScan> unicode(InputStreamSource content, TextScan bytes) throws IOException {
+        try {
+            return Optional.of(TextScan.of(
+                    content, TextLetters.decoder(head(bytes), bytes.length()), List.of(NUL), List.of(SCRIPT)));
+        } catch (CharacterCodingException notUnicode) {
+            return Optional.empty();
+        }
+    }
+
+    private static byte[] head(TextScan bytes) {
+        return bytes.head().getBytes(StandardCharsets.ISO_8859_1);
     }
 }

@@ -1,8 +1,16 @@
 package org.hito.document;
 
+import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -10,15 +18,16 @@ import java.util.Locale;
 import java.util.Optional;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
-import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import org.hito.platform.TooLarge;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.InputStreamSource;
 
 /** Looks into an office file before anybody opens it, by its directory, as those who open it do. */
 public final class OfficePackage {
 
     static final String MACROS = "problem.file-macros";
     static final String OTHER = "problem.file-content";
-    private static final String LOCKED = "problem.file-locked";
+    static final String LOCKED = "problem.file-locked";
 
     /** The part that makes a package a workbook. */
     public static final String WORKBOOK = "xl/workbook.xml";
@@ -37,6 +46,7 @@ public final class OfficePackage {
     /** What is kept of one piece of a part, so that a word across two is found. */
     private static final int LONGEST_CALL = 24;
 
+    private final String fileName;
     private final String main;
     private final long maxUnpacked;
     private boolean found;
@@ -44,41 +54,53 @@ public final class OfficePackage {
     private long unpacked;
     private @Nullable String wrong;
 
-    private OfficePackage(String main, long maxUnpacked) {
+    private OfficePackage(String fileName, String main, long maxUnpacked) {
+        this.fileName = fileName;
         this.main = main;
         this.maxUnpacked = maxUnpacked;
     }
 
     /**
-     * Why it is not taken: it lacks that part, carries macros, asks for a password or unpacks to no sensible size.
+     * The message key of the reason to reject the file: it lacks the main part, contains macros or needs a password.
      *
      * @param main part that a package of the expected kind has
      * @param maxUnpacked bytes of all parts together
+     * @throws TooLarge if it has too many parts or unpacks to more than the limit
      */
-    public static Optional<String> wrong(byte[] content, String main, long maxUnpacked) {
-        if (content.length < START.length || !Arrays.equals(content, 0, START.length, START, 0, START.length)) {
-            return Optional.of(OldOffice.locked(content) ? LOCKED : OldOffice.is(content) ? OldOffice.REFUSED : OTHER);
+    public static Optional<String> wrong(String fileName, InputStreamSource content, String main, long maxUnpacked)
+            throws IOException {
+        try (InputStream in = content.getInputStream()) {
+            if (!Arrays.equals(in.readNBytes(START.length), START)) {
+                return Optional.of(OldOffice.reason(content));
+            }
         }
-        OfficePackage looked = new OfficePackage(main, maxUnpacked);
-        try (ZipFile zip = ZipFile.builder()
-                .setSeekableByteChannel(new SeekableInMemoryByteChannel(content))
-                .get()) {
+        // the directory of a ZIP archive needs random access, which a stream does not offer
+        Path copy = Files.createTempFile("hito-upload", ".zip");
+        try (FileChannel channel = FileChannel.open(copy, READ, WRITE, DELETE_ON_CLOSE);
+                InputStream in = content.getInputStream()) {
+            in.transferTo(Channels.newOutputStream(channel));
+            return new OfficePackage(fileName, main, maxUnpacked).inspect(channel);
+        }
+    }
+
+    private Optional<String> inspect(FileChannel archive) {
+        try (ZipFile zip = ZipFile.builder().setSeekableByteChannel(archive).get()) {
             List<ZipArchiveEntry> entries = Collections.list(zip.getEntries());
             if (entries.size() > MAX_ENTRIES) {
-                return Optional.of(OTHER);
+                throw new TooLarge("problem.file-parts", fileName, MAX_ENTRIES);
             }
             for (ZipArchiveEntry entry : entries) {
                 try (InputStream part = zip.getInputStream(entry)) {
-                    looked.see(entry.getName(), part);
+                    see(entry.getName(), part);
                 }
-                if (looked.wrong != null) {
-                    return Optional.of(looked.wrong);
+                if (wrong != null) {
+                    return Optional.of(wrong);
                 }
             }
         } catch (IOException | IllegalArgumentException broken) {
             return Optional.of(OTHER);
         }
-        return looked.found && looked.typed ? Optional.empty() : Optional.of(OTHER);
+        return found && typed ? Optional.empty() : Optional.of(OTHER);
     }
 
     /** Reads a part to its end, however far that is allowed to be. */
@@ -97,8 +119,11 @@ public final class OfficePackage {
         String before = "";
         for (int read = part.read(buffer); read >= 0 && wrong == null; read = part.read(buffer)) {
             unpacked += read;
+            if (unpacked > maxUnpacked) {
+                throw new TooLarge("problem.file-unpacked", fileName, TooLarge.megabytes(maxUnpacked));
+            }
             String words = searched ? before + new String(buffer, 0, read, StandardCharsets.ISO_8859_1) : "";
-            if (unpacked > maxUnpacked || open && name.equals(main) && before.isEmpty() && !words.startsWith("<?xml")) {
+            if (open && name.equals(main) && before.isEmpty() && !words.startsWith("<?xml")) {
                 wrong = OTHER;
             } else if (words.contains("encryption-data")) {
                 wrong = LOCKED;

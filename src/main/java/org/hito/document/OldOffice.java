@@ -1,7 +1,9 @@
 package org.hito.document;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.List;
+import org.springframework.core.io.InputStreamSource;
 
 /** Files of Office before 2007; a newer one with a password is wrapped in one of them. */
 final class OldOffice {
@@ -16,11 +18,12 @@ final class OldOffice {
 
     private OldOffice() {}
 
-    static boolean is(byte[] content) {
-        return content.length > START.length && Arrays.equals(content, 0, START.length, START, 0, START.length);
-    }
-
-    static boolean locked(byte[] content) {
-        return is(content) && new String(content, StandardCharsets.ISO_8859_1).contains(LOCKED);
+    /** The message key of the reason to reject a file that is no ZIP archive. */
+    static String reason(InputStreamSource content) throws IOException {
+        TextScan bytes = TextScan.ofBytes(content, List.of(LOCKED), List.of());
+        if (!bytes.head().startsWith(new String(START, StandardCharsets.ISO_8859_1))) {
+            return OfficePackage.OTHER;
+        }
+        return bytes.contains(LOCKED) ? OfficePackage.LOCKED : REFUSED;
     }
 }

@@ -1,9 +1,12 @@
 package org.hito.document;
 
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import java.util.UUID;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.NotFound;
+import org.hito.platform.database.StoredBytes;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -48,17 +51,24 @@ public class ReadDocument {
         return document;
     }
 
-    /** What was uploaded; {@link FileChanged} if something else lies there now. */
-    public byte[] content(DocumentView document) {
-        byte[] content = asItLies(document.id());
-        if (!sealed.intact(document, content)) {
+    /** Streams what was uploaded; {@link FileChanged} if the stored content no longer matches the audit log. */
+    public void send(DocumentView document, HttpServletResponse response) throws IOException {
+        try {
+            new FileDownload(
+                            document.name(), document.mediaType(), sealed.recordedHash(document), stored(document.id()))
+                    .send(response);
+        } catch (FileChanged changed) {
             sealed.tellChanged(document);
-            throw new FileChanged(document);
+            throw changed;
         }
-        return content;
     }
 
-    /** What lies there now, changed or not: for a proof, whose reader holds it against the trail. */
+    /** The stored content, changed or not: for a proof, whose reader compares it with the audit log. */
+    public StoredBytes stored(UUID document) {
+        return StoredBytes.of(jdbc, "document", document);
+    }
+
+    /** The same in memory. */
     public byte[] asItLies(UUID document) {
         return jdbc.sql("SELECT content FROM document WHERE id = ?")
                 .param(document)

@@ -12,7 +12,6 @@ import org.hito.audit.RecordCheck;
 import org.hito.audit.Stream;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.Ids;
-import org.hito.platform.Sha256;
 import org.hito.platform.past.Past;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -63,10 +62,10 @@ public class SealedFiles {
                 .collect(Collectors.toSet());
     }
 
-    boolean intact(DocumentView document, byte[] content) {
+    /** The SHA-256 (hex) in the audit log; empty if the log has no upload of this document, so that no content matches. */
+    String recordedHash(DocumentView document) {
         String id = document.id().toString();
-        return Sha256.hex(content)
-                .equals(sealed(document.initiative(), Set.of(id)).get(id));
+        return sealed(document.initiative(), Set.of(id)).getOrDefault(id, "");
     }
 
     /** Whoever comes upon a changed file finds it for everybody: pages and alarms need not wait for the next comparison. */

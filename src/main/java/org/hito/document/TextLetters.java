@@ -3,6 +3,8 @@ package org.hito.document;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
@@ -17,24 +19,35 @@ public final class TextLetters {
 
     /** The text without the mark before it; empty where the bytes leave it open. */
     public static Optional<String> sure(byte[] content) {
-        if (content.length >= 2) {
-            Charset marked = MARKS.get((content[0] & 0xff) << 8 | content[1] & 0xff);
-            if (marked != null) {
-                return Optional.of(new String(content, 2, content.length - 2, marked));
-            }
-            if (content.length % 2 == 0 && (content[0] == 0) != (content[1] == 0)) {
-                return Optional.of(
-                        new String(content, content[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE));
-            }
-        }
         try {
-            String text = StandardCharsets.UTF_8
-                    .newDecoder()
+            return Optional.of(withoutMark(decoder(content, content.length)
                     .decode(ByteBuffer.wrap(content))
-                    .toString();
-            return Optional.of(text.startsWith("\ufeff") ? text.substring(1) : text);
+                    .toString()));
         } catch (CharacterCodingException notUtf8) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * A UTF-16 decoder if the first two bytes indicate UTF-16, otherwise a UTF-8 decoder that fails on malformed input.
+     *
+     * @param length of the whole file, in bytes
+     */
+    static CharsetDecoder decoder(byte[] head, long length) {
+        if (head.length >= 2) {
+            Charset utf16 = MARKS.get((head[0] & 0xff) << 8 | head[1] & 0xff);
+            if (utf16 == null && length % 2 == 0 && (head[0] == 0) != (head[1] == 0)) {
+                utf16 = head[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
+            }
+            if (utf16 != null) {
+                return utf16.newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
+            }
+        }
+        return StandardCharsets.UTF_8.newDecoder();
+    }
+
+    /** Removes a leading byte order mark. */
+    static String withoutMark(String text) {
+        return text.startsWith("\ufeff") ? text.substring(1) : text;
     }
 }

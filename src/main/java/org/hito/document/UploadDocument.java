@@ -14,11 +14,13 @@ import org.hito.initiative.Initiatives;
 import org.hito.platform.BadInput;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotAllowed;
-import org.hito.platform.Sha256;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.core.io.ByteArrayResource;
+import org.springframework.core.io.InputStreamSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.support.SqlBinaryValue;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -56,15 +58,25 @@ public class UploadDocument {
         this.clock = clock;
     }
 
-    /** For whoever does not say what it is for. */
+    /** For a file that is already in memory. */
     @Transactional
     public DocumentView execute(UUID initiativeId, String fileName, byte[] content) {
         return execute(initiativeId, fileName, content, null);
     }
 
-    /** @param form in which it was attached, with its version: the history tells it, also where the form is refused afterwards */
+    /** For a file that is already in memory and is attached in a form. */
     @Transactional
     public DocumentView execute(UUID initiativeId, String fileName, byte[] content, @Nullable String form) {
+        return stream(initiativeId, fileName, new ByteArrayResource(content), form);
+    }
+
+    /**
+     * Stores a file without loading it into memory.
+     *
+     * @param form in which it was attached, with its version: the history shows it, even if the form is rejected afterwards
+     */
+    @Transactional
+    public DocumentView stream(UUID initiativeId, String fileName, InputStreamSource content, @Nullable String form) {
         // Members of a working group hold tasks in an initiative of which they see their projects only.
         boolean holdsTask = rights.stream().anyMatch(it -> it.mayUpload(initiativeId));
         Initiative initiative = holdsTask ? initiatives.get(initiativeId) : access.visible(initiativeId);
@@ -74,26 +86,22 @@ public class UploadDocument {
         if (!initiative.status().open()) {
             throw new StateMoved("problem.initiative-is.CLOSED");
         }
-        if (content.length == 0) {
-            throw new BadInput("problem.file-empty");
-        }
-        String name = safe(fileName);
-        FileType type = check.check(name, content);
+        CheckedFile file = check.accept(fileName, content);
         Instant now = clock.instant();
         DocumentView document = new DocumentView(
                 UUID.randomUUID(),
                 initiativeId,
-                name,
-                type.mediaType,
-                content.length,
-                Sha256.hex(content),
+                file.name(),
+                file.mediaType(),
+                file.size(),
+                file.sha256(),
                 currentActor.person(),
                 now);
-        store(document, content);
+        file.store(bytes -> insert(document, bytes));
         trail.record(TrailEntry.of(Stream.initiative(initiativeId), SealedFiles.UPLOADED)
                 .with("document", document.id().toString())
-                .with("name", name)
-                .with("mediaType", type.mediaType)
+                .with("name", file.name())
+                .with("mediaType", file.mediaType())
                 .with("size", document.size())
                 .with("uploadedAt", now.toString())
                 // searches find by what entries hold
@@ -103,7 +111,7 @@ public class UploadDocument {
         return document;
     }
 
-    private void store(DocumentView document, byte[] content) {
+    private void insert(DocumentView document, SqlBinaryValue content) {
         jdbc.sql(
                         """
                         INSERT INTO document (id, initiative, name, media_type, size, sha256, content, uploaded_by, uploaded_at)

@@ -1,7 +1,5 @@
 package org.hito.inbox;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -98,16 +96,7 @@ public class TaskBrowserForm {
     }
 
     private String store(Handed handed, UUID initiative, MultipartFile file) {
-        try {
-            return upload.execute(
-                            initiative,
-                            Optional.ofNullable(file.getOriginalFilename()).orElse(""),
-                            file.getBytes(),
-                            handed.reference())
-                    .id()
-                    .toString();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        String name = Optional.ofNullable(file.getOriginalFilename()).orElse("");
+        return upload.stream(initiative, name, file, handed.reference()).id().toString();
     }
 }

@@ -5,15 +5,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.hito.platform.TooLarge;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.core.io.ByteArrayResource;
 
 /** A file is what it holds, not what it is called. */
 class FileCheckTest {
@@ -24,7 +29,7 @@ class FileCheckTest {
 
     @Test
     void a_plain_pdf_is_taken() {
-        assertThat(check.check("acta.pdf", bytes(PDF))).isEqualTo(FileType.PDF);
+        assertThat(check("acta.pdf", bytes(PDF))).isEqualTo(FileType.PDF);
     }
 
     @ParameterizedTest
@@ -57,7 +62,7 @@ class FileCheckTest {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         content.write(bytes(PDF));
         content.write(zip("payload.bin", new byte[4_000]));
-        assertThatThrownBy(() -> check.check("acta.pdf", content.toByteArray())).isInstanceOf(WrongFileType.class);
+        assertThatThrownBy(() -> check("acta.pdf", content.toByteArray())).isInstanceOf(WrongFileType.class);
     }
 
     @ParameterizedTest
@@ -74,7 +79,7 @@ class FileCheckTest {
 
     @Test
     void a_text_with_script_and_an_unknown_ending_are_refused() {
-        assertThat(check.check("acta.txt", bytes("Acta de la reunión")))
+        assertThat(check("acta.txt", bytes("Acta de la reunión")))
                 .isEqualTo(FileType.ofName("acta.txt").orElseThrow());
         refused("acta.txt", "Acta <script>alert(1)</script>");
         refused("acta.html", "<p>Acta</p>");
@@ -83,7 +88,7 @@ class FileCheckTest {
 
     @Test
     void an_office_file_is_one_inside_too_and_has_no_macros() throws IOException {
-        assertThatThrownBy(() -> check.check("plan.docx", zip("otra/cosa.xml", bytes("<x/>"))))
+        assertThatThrownBy(() -> check("plan.docx", zip("otra/cosa.xml", bytes("<x/>"))))
                 .isInstanceOf(WrongFileType.class);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(out)) {
@@ -92,7 +97,7 @@ class FileCheckTest {
                 zip.write(bytes("<x/>"));
             }
         }
-        assertThat(check.check("plan.docx", out.toByteArray())).isEqualTo(FileType.DOCX);
+        assertThat(check("plan.docx", out.toByteArray())).isEqualTo(FileType.DOCX);
         ByteArrayOutputStream macros = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(macros)) {
             for (String name : new String[] {"[Content_Types].xml", "word/document.xml", "word/vbaProject.bin"}) {
@@ -100,7 +105,7 @@ class FileCheckTest {
                 zip.write(bytes("<x/>"));
             }
         }
-        assertThatThrownBy(() -> check.check("plan.docx", macros.toByteArray())).isInstanceOf(WrongFileType.class);
+        assertThatThrownBy(() -> check("plan.docx", macros.toByteArray())).isInstanceOf(WrongFileType.class);
     }
 
     @ParameterizedTest
@@ -108,8 +113,8 @@ class FileCheckTest {
     void a_text_is_one_in_any_letters(String letters) {
         byte[] saved = "Asistente;Firmó\r\nAna Peña;Sí\r\n".getBytes(Charset.forName(letters));
 
-        assertThat(check.check("asistencia.csv", saved)).isEqualTo(FileType.CSV);
-        assertThat(check.check("asistencia.txt", saved)).isEqualTo(FileType.TEXT);
+        assertThat(check("asistencia.csv", saved)).isEqualTo(FileType.CSV);
+        assertThat(check("asistencia.txt", saved)).isEqualTo(FileType.TEXT);
     }
 
     @ParameterizedTest
@@ -131,10 +136,10 @@ class FileCheckTest {
         byte[] heic = head("0000002466747970686569630000000068656963");
         byte[] webp = head("524946462400000057454250565038200c000000");
 
-        assertThat(check.check("IMG_0001.HEIC", heic)).isEqualTo(FileType.HEIC);
-        assertThat(check.check("IMG_0001.JPG", heic)).isEqualTo(FileType.HEIC);
-        assertThat(check.check("foto.jpeg", jpeg)).isEqualTo(FileType.JPEG);
-        assertThat(check.check("sticker.webp", webp)).isEqualTo(FileType.WEBP);
+        assertThat(check("IMG_0001.HEIC", heic)).isEqualTo(FileType.HEIC);
+        assertThat(check("IMG_0001.JPG", heic)).isEqualTo(FileType.HEIC);
+        assertThat(check("foto.jpeg", jpeg)).isEqualTo(FileType.JPEG);
+        assertThat(check("sticker.webp", webp)).isEqualTo(FileType.WEBP);
         refused("problem.file-content", "foto.jpg", bytes("<svg onload=alert(1)>"));
         refused("problem.file-content", "foto.heic", bytes(PDF));
     }
@@ -160,12 +165,53 @@ class FileCheckTest {
         String text = "<?xml version=\"1.0\"?><office:document-content/>";
         String[] plain = {"mimetype", "x", "content.xml", text, "META-INF/manifest.xml", "<?xml version=\"1.0\"?><m/>"};
 
-        assertThat(check.check("acta.odt", zipped(plain))).isEqualTo(FileType.ODT);
-        assertThat(check.check("cuentas.ods", zipped(plain))).isEqualTo(FileType.ODS);
+        assertThat(check("acta.odt", zipped(plain))).isEqualTo(FileType.ODT);
+        assertThat(check("cuentas.ods", zipped(plain))).isEqualTo(FileType.ODS);
         refused("problem.file-content", "acta.docx", zipped(plain));
         refused("problem.file-macros", "acta.odt", zipped(with(plain, "Basic/Standard/Module1.xml", "<?xml?>")));
         refused("problem.file-macros", "acta.odt", zipped(with(plain, "styles.xml", "<script:event-listener/>")));
         refused("problem.file-locked", "acta.odt", zipped(with(plain, "META-INF/a.xml", "<m:encryption-data/>")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/JavaScript", "/EmbeddedFile", "<hTmL", "EICAR-STANDARD-ANTIVIRUS-TEST-FILE"})
+    void a_marker_is_found_across_two_chunks(String marker) {
+        for (int before = 1; before < marker.length(); before++) {
+            String start = "%PDF-1.4\n" + " ".repeat(3 * TextScan.CHUNK - before - 9);
+            assertThat(check("acta.pdf", bytes(start + "\n%%EOF\n"))).isEqualTo(FileType.PDF);
+            refused("acta.pdf", start + marker + "\n%%EOF\n");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "windows-1252"})
+    void a_long_text_is_checked_to_its_end(String encoding) {
+        String text = "Ana Peña;Sí\r\n".repeat(20_000);
+
+        assertThat(check("lista.csv", text.getBytes(Charset.forName(encoding)))).isEqualTo(FileType.CSV);
+        refused("problem.file-content", "lista.csv", (text + "<SCRIPT>").getBytes(Charset.forName(encoding)));
+        refused("problem.file-content", "lista.csv", (text + "\0").getBytes(Charset.forName(encoding)));
+    }
+
+    @Test
+    void an_office_file_with_too_many_parts_is_too_large_and_not_damaged() throws IOException {
+        byte[] file = zipped(IntStream.rangeClosed(1, 5_001)
+                .boxed()
+                .flatMap(it -> Stream.of("word/media/" + it, ""))
+                .toArray(String[]::new));
+
+        assertThatThrownBy(() -> check("plan.docx", file)).isInstanceOfSatisfying(TooLarge.class, it -> {
+            assertThat(it.messageKey()).isEqualTo("problem.file-parts");
+            assertThat(it.args()).containsExactly("plan.docx", 5_000);
+        });
+    }
+
+    private FileType check(String name, byte[] content) {
+        try {
+            return check.check(name, new ByteArrayResource(content));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static String[] with(String[] parts, String name, String content) {
@@ -188,7 +234,7 @@ class FileCheckTest {
     }
 
     private void refused(String reason, String name, byte[] content) {
-        assertThatThrownBy(() -> check.check(name, content))
+        assertThatThrownBy(() -> check(name, content))
                 .isInstanceOfSatisfying(
                         WrongFileType.class, it -> assertThat(it.messageKey()).isEqualTo(reason));
     }
@@ -199,7 +245,7 @@ class FileCheckTest {
     }
 
     private void refused(String name, String content) {
-        assertThatThrownBy(() -> check.check(name, bytes(content))).isInstanceOf(WrongFileType.class);
+        assertThatThrownBy(() -> check(name, bytes(content))).isInstanceOf(WrongFileType.class);
     }
 
     private static byte[] zip(String name, byte[] content) throws IOException {

@@ -6,13 +6,15 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.document.CheckedFile;
 import org.hito.document.FileCheck;
-import org.hito.document.UploadDocument;
-import org.hito.platform.BadInput;
+import org.hito.document.FileDownload;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Rows;
-import org.hito.platform.Sha256;
+import org.hito.platform.database.StoredBytes;
+import org.springframework.core.io.InputStreamSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.support.SqlBinaryValue;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -48,22 +50,25 @@ public class AgendaPapers {
         return jdbc.sql(COLUMNS + "WHERE id = ?").param(id).query(PAPER).optional();
     }
 
-    public byte[] content(AgendaPaper paper) {
-        return jdbc.sql("SELECT content FROM council_agenda_paper WHERE id = ?")
-                .param(paper.id())
-                .query((row, n) -> row.getBytes(1))
-                .single();
+    public FileDownload download(AgendaPaper paper) {
+        return new FileDownload(
+                paper.name(),
+                paper.mediaType(),
+                paper.sha256(),
+                StoredBytes.of(jdbc, "council_agenda_paper", paper.id()));
     }
 
     /** Refuses what is no document, as for evidence. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public AgendaPaper add(UUID item, String fileName, byte[] content) {
-        if (content.length == 0) {
-            throw new BadInput("problem.file-empty");
-        }
-        String name = UploadDocument.safe(fileName);
-        AgendaPaper paper = new AgendaPaper(
-                UUID.randomUUID(), item, name, check.mediaType(name, content), content.length, Sha256.hex(content));
+    public AgendaPaper add(UUID item, String fileName, InputStreamSource content) {
+        CheckedFile file = check.accept(fileName, content);
+        AgendaPaper paper =
+                new AgendaPaper(UUID.randomUUID(), item, file.name(), file.mediaType(), file.size(), file.sha256());
+        file.store(bytes -> insert(paper, bytes));
+        return paper;
+    }
+
+    private void insert(AgendaPaper paper, SqlBinaryValue content) {
         jdbc.sql(
                         """
                         INSERT INTO council_agenda_paper (id, item, name, media_type, size, sha256, content, added_by, added_at)
@@ -71,8 +76,8 @@ public class AgendaPapers {
                         """)
                 .params(
                         paper.id(),
-                        item,
-                        name,
+                        paper.item(),
+                        paper.name(),
                         paper.mediaType(),
                         paper.size(),
                         paper.sha256(),
@@ -80,7 +85,6 @@ public class AgendaPapers {
                         currentActor.person(),
                         Timestamp.from(clock.instant()))
                 .update();
-        return paper;
     }
 
     @Transactional(propagation = Propagation.MANDATORY)

@@ -10,6 +10,7 @@ import org.hito.council.round.RoundAccess;
 import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;
+import org.springframework.core.io.InputStreamSource;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -39,7 +40,7 @@ public class KeepPapers {
     }
 
     @Transactional
-    public void add(UUID id, int number, String fileName, byte[] content) {
+    public void add(UUID id, int number, String fileName, InputStreamSource content) {
         Session session = access.lock(id);
         AgendaPoint point = session.point(number);
         leave(session, point, access.standing(session)).orRefuse();

@@ -11,6 +11,8 @@ import javax.xml.stream.XMLStreamReader;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import org.hito.document.WrongFileType;
+import org.hito.platform.TooLarge;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,7 @@ final class WorkbookBounds {
         XML.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
     }
 
+    private final String name;
     private long cells;
     private int widest;
     private int value;
@@ -41,52 +44,52 @@ final class WorkbookBounds {
     private @Nullable String type;
     private boolean inCell;
 
-    private WorkbookBounds() {}
+    private WorkbookBounds(String name) {
+        this.name = name;
+    }
 
-    static boolean kept(byte[] content) throws IOException {
+    /**
+     * @throws TooLarge naming the limit that the workbook exceeds
+     * @throws WrongFileType if a cell has an address that no spreadsheet has
+     */
+    static void check(String name, byte[] content) throws IOException {
         try (ZipFile zip = ZipFile.builder()
                 .setSeekableByteChannel(new SeekableInMemoryByteChannel(content))
                 .get()) {
             for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
                 try (InputStream part = zip.getInputStream(entry)) {
-                    if (!new WorkbookBounds().holds(part)) {
-                        return false;
-                    }
+                    new WorkbookBounds(name).checkPart(part);
                 }
             }
         }
-        return true;
     }
 
-    private boolean holds(InputStream part) {
+    private void checkPart(InputStream part) {
         try {
             XMLStreamReader xml = XML.createXMLStreamReader(part);
-            boolean holds = true;
-            while (holds && xml.hasNext()) {
-                holds = within(xml, xml.next());
+            while (xml.hasNext()) {
+                checkEvent(xml, xml.next());
             }
-            return holds;
         } catch (XMLStreamException noXml) {
-            return true;
+            // pictures and other parts that are not XML have no cells
         }
     }
 
-    private boolean within(XMLStreamReader xml, int event) {
+    private void checkEvent(XMLStreamReader xml, int event) {
         if (event == XMLStreamReader.START_ELEMENT) {
-            return begun(xml);
-        }
-        if (event == XMLStreamReader.CHARACTERS || event == XMLStreamReader.CDATA) {
+            begun(xml);
+        } else if (event == XMLStreamReader.CHARACTERS || event == XMLStreamReader.CDATA) {
             value += xml.getTextLength();
-            return value <= longest || longest == 0;
-        }
-        if (event == XMLStreamReader.END_ELEMENT) {
+            if (longest > 0 && value > longest) {
+                throw new TooLarge("problem.sheet-cell-length", name, longest);
+            }
+        } else if (event == XMLStreamReader.END_ELEMENT) {
             longest = 0;
             inCell &= !xml.getLocalName().equals("c");
         }
-        return true;
     }
 
-    private boolean begun(XMLStreamReader xml) {
+    private void begun(XMLStreamReader xml) {
         switch (xml.getLocalName()) {
             case "row" -> {
                 cells += widest;
@@ -95,7 +98,7 @@ final class WorkbookBounds {
             case "c" -> {
                 String address = xml.getAttributeValue(null, "r");
                 if (address != null && !ADDRESS.matcher(address).matches()) {
-                    return false;
+                    throw new WrongFileType(SheetReader.BROKEN, name);
                 }
                 widest = address == null ? widest + 1 : Math.max(widest, column(address));
                 type = xml.getAttributeValue(null, "t");
@@ -107,7 +110,9 @@ final class WorkbookBounds {
             }
             default -> {}
         }
-        return cells + widest <= MOST_CELLS;
+        if (cells + widest > MOST_CELLS) {
+            throw new TooLarge("problem.sheet-cells", name, MOST_CELLS);
+        }
     }
 
     private int longest() {

@@ -2,6 +2,7 @@ package org.hito.document.sheet;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import org.dhatim.fastexcel.reader.SheetVisibility;
 import org.hito.document.OfficePackage;
 import org.hito.document.WrongFileType;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.ByteArrayResource;
 
 /** The visible sheet of a workbook whose headings say most, row by row; of a formula the value that was last seen. */
 final class XlsxSheet {
@@ -86,18 +88,25 @@ final class XlsxSheet {
     }
 
     private static <T> T visible(String name, byte[] content, Reading<T> reading) {
-        OfficePackage.wrong(content, OfficePackage.WORKBOOK, MAX_UNPACKED).ifPresent(reason -> {
-            throw new WrongFileType(OF_SHEETS.getOrDefault(reason, reason), name);
-        });
+        checkPackage(name, content);
         try (ReadableWorkbook workbook = open(content)) {
-            if (!WorkbookBounds.kept(content)) {
-                throw new WrongFileType(SheetReader.BROKEN, name);
-            }
+            WorkbookBounds.check(name, content);
             return reading.of(workbook.getSheets()
                     .filter(it -> it.getVisibility() == SheetVisibility.VISIBLE)
                     .toList());
         } catch (IOException | ExcelReaderException | IllegalArgumentException | IndexOutOfBoundsException broken) {
             throw new WrongFileType(SheetReader.BROKEN, name);
+        }
+    }
+
+    private static void checkPackage(String name, byte[] content) {
+        try {
+            OfficePackage.wrong(name, new ByteArrayResource(content), OfficePackage.WORKBOOK, MAX_UNPACKED)
+                    .ifPresent(reason -> {
+                        throw new WrongFileType(OF_SHEETS.getOrDefault(reason, reason), name);
+                    });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -1,18 +1,18 @@
 package org.hito.document.web;
 
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.document.DocumentView;
 import org.hito.document.ReadDocument;
 import org.hito.document.UploadDocument;
 import org.hito.platform.Ids;
-import org.springframework.http.ContentDisposition;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -37,27 +37,21 @@ class DocumentApi {
 
     @PostMapping(path = "/api/documents", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     @ResponseStatus(HttpStatus.CREATED)
-    Uploaded upload(@RequestParam MultipartFile file, @RequestParam String initiative) throws IOException {
-        DocumentView document = upload.execute(
+    Uploaded upload(@RequestParam MultipartFile file, @RequestParam String initiative) {
+        DocumentView document = upload.stream(
                 Ids.ofInitiative(initiative),
                 Optional.ofNullable(file.getOriginalFilename()).orElse(""),
-                file.getBytes());
+                file,
+                null);
         return new Uploaded(document.id(), document.name(), document.mediaType(), document.size(), document.sha256());
     }
 
     @GetMapping({"/api/documents/{id}", "/documents/{id}"})
-    ResponseEntity<byte[]> download(@PathVariable String id) {
-        DocumentView document = read.view(id);
-        return ResponseEntity.ok()
-                .contentType(MediaType.parseMediaType(document.mediaType()))
-                .header(
-                        HttpHeaders.CONTENT_DISPOSITION,
-                        ContentDisposition.attachment()
-                                .filename(document.name(), StandardCharsets.UTF_8)
-                                .build()
-                                .toString())
-                .header("X-Content-Type-Options", "nosniff")
-                .header("Content-Security-Policy", "sandbox; default-src 'none'")
-                .body(read.content(document));
+    @ApiResponse(
+            responseCode = "200",
+            description = "OK",
+            content = @Content(mediaType = "*/*", schema = @Schema(type = "string", format = "byte")))
+    void download(@PathVariable String id, HttpServletResponse response) throws IOException {
+        read.send(read.view(id), response);
     }
 }

@@ -14,16 +14,19 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import javax.sql.DataSource;
+import org.hito.platform.database.StoredBytes;
 import org.hito.platform.web.Csv;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowCallbackHandler;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -90,10 +93,11 @@ class WriteTakeout {
         table(zip, "history", TRAIL);
         int before = ++done;
         int[] written = {0};
-        rows.query("SELECT id, name, content FROM document ORDER BY id", row -> {
+        rows.query("SELECT id, name FROM document ORDER BY id", row -> {
             within(() -> {
                 begin(zip, "files/" + row.getString("id") + "/" + row.getString("name"));
-                zip.write(row.getBytes("content"));
+                StoredBytes.of(JdbcClient.create(rows), "document", row.getObject("id", UUID.class))
+                        .writeTo(zip);
             });
             percent.accept(100 * (before + ++written[0]) / steps);
         });

@@ -20,6 +20,7 @@ import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;
@@ -48,6 +49,9 @@ class AgendaTest {
 
     @Autowired
     As as;
+
+    @Autowired
+    JdbcClient jdbc;
 
     @Test
     void what_is_heard_is_taken_up_and_ends_without_a_vote() {
@@ -204,6 +208,11 @@ class AgendaTest {
         String paper = "/api" + JsonPath.<String>read(added, "$.agenda[0].papers[0].href");
         assertThat(client.text(council.members().get(1), get(paper))).isEqualTo("Avance del trimestre");
         client.refused(404, scene.council(3).members().get(1), get(paper), null);
+
+        jdbc.sql("UPDATE council_agenda_paper SET content = set_byte(content, 0, 66) WHERE id = ?::uuid")
+                .param(paper.substring(paper.lastIndexOf('/') + 1))
+                .update();
+        client.refused(409, secretary, get(paper), null);
 
         String removed = client.ok(secretary, delete(paper), null);
         assertThat(JsonPath.<List<Object>>read(removed, "$.agenda[0].papers")).isEmpty();

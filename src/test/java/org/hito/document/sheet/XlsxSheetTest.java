@@ -19,6 +19,7 @@ import org.dhatim.fastexcel.VisibilityState;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.hito.document.WrongFileType;
+import org.hito.platform.TooLarge;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,7 +94,7 @@ class XlsxSheetTest {
                 patched(workbook(), "xl/worksheets/sheet2.xml", "<sheetData>", "<sheetData>" + " ".repeat(70 << 20));
 
         assertThat(bomb.length).isLessThan(1 << 20);
-        assertThatThrownBy(() -> read(bomb)).isInstanceOf(WrongFileType.class);
+        assertTooLarge(bomb, "problem.file-unpacked", 64);
         assertThatThrownBy(() -> read("Nombre;Tipo".getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(WrongFileType.class);
         assertThatThrownBy(() -> new SheetReader().read("hoja.xls", new byte[] {1}))
@@ -103,18 +104,32 @@ class XlsxSheetTest {
     @Test
     @Timeout(20)
     void cells_that_lie_or_measure_beyond_a_spreadsheet_are_refused_before_room_is_made_for_them() throws IOException {
-        String cell = "<c r=\"A2\"";
-        List<String> hostile = List.of(
-                "<c r=\"ZZZZZZ2\" t=\"n\"><v>1</v></c>",
-                "<c r=\"&#90;ZZZZZ2\"><v>1</v></c>",
-                "<c><v>" + "9".repeat(5_000_000) + "</v></c>",
-                "<c t=\"str\"><v>" + "a".repeat(5_000_000) + "</v></c>",
-                "</row>" + "<row><c r=\"ZZZ2\"/></row>".repeat(200_000) + "<row r=\"3\">");
-        for (String each : hostile) {
-            byte[] file = patched(workbook(), "xl/worksheets/sheet2.xml", cell, each + cell);
-            assertThat(file.length).isLessThan(100_000);
+        for (String address : List.of("<c r=\"ZZZZZZ2\" t=\"n\"><v>1</v></c>", "<c r=\"&#90;ZZZZZ2\"><v>1</v></c>")) {
+            byte[] file = withCells(address);
             assertThatThrownBy(() -> read(file)).isInstanceOf(WrongFileType.class);
         }
+        assertTooLarge(withCells("<c><v>" + "9".repeat(5_000_000) + "</v></c>"), "problem.sheet-cell-length", 100);
+        assertTooLarge(
+                withCells("<c t=\"str\"><v>" + "a".repeat(5_000_000) + "</v></c>"),
+                "problem.sheet-cell-length",
+                32_767);
+        assertTooLarge(
+                withCells("</row>" + "<row><c r=\"ZZZ2\"/></row>".repeat(200_000) + "<row r=\"3\">"),
+                "problem.sheet-cells",
+                20_000_000);
+    }
+
+    private static byte[] withCells(String cells) throws IOException {
+        byte[] file = patched(workbook(), "xl/worksheets/sheet2.xml", "<c r=\"A2\"", cells + "<c r=\"A2\"");
+        assertThat(file.length).isLessThan(100_000);
+        return file;
+    }
+
+    private static void assertTooLarge(byte[] file, String message, int limit) {
+        assertThatThrownBy(() -> read(file)).isInstanceOfSatisfying(TooLarge.class, it -> {
+            assertThat(it.messageKey()).isEqualTo(message);
+            assertThat(it.args()[1]).hasToString(String.valueOf(limit));
+        });
     }
 
     @Test

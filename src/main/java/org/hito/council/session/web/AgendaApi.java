@@ -1,19 +1,18 @@
 package org.hito.council.session.web;
 
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.hito.council.agenda.AgendaPaper;
 import org.hito.council.agenda.AgendaPapers;
 import org.hito.council.session.KeepPapers;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ContentDisposition;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -50,9 +49,8 @@ class AgendaApi {
 
     /** A file that members read before the point. */
     @PostMapping(path = "/api/sessions/{id}/items/{number}/papers", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
-    SessionView add(@PathVariable String id, @PathVariable int number, @RequestParam MultipartFile file)
-            throws IOException {
-        keep.add(seen(id).id(), number, name(file), file.getBytes());
+    SessionView add(@PathVariable String id, @PathVariable int number, @RequestParam MultipartFile file) {
+        keep.add(seen(id).id(), number, name(file), file);
         return views.of(seen(id));
     }
 
@@ -63,19 +61,12 @@ class AgendaApi {
     }
 
     @GetMapping({"/api/sessions/{id}/papers/{paper}", "/sessions/{id}/papers/{paper}"})
-    ResponseEntity<byte[]> paper(@PathVariable String id, @PathVariable String paper) {
-        AgendaPaper found = keep.readable(seen(id), Ids.of(paper));
-        return ResponseEntity.ok()
-                .contentType(MediaType.parseMediaType(found.mediaType()))
-                .header(
-                        HttpHeaders.CONTENT_DISPOSITION,
-                        ContentDisposition.attachment()
-                                .filename(found.name(), StandardCharsets.UTF_8)
-                                .build()
-                                .toString())
-                .header("X-Content-Type-Options", "nosniff")
-                .header("Content-Security-Policy", "sandbox; default-src 'none'")
-                .body(papers.content(found));
+    @ApiResponse(
+            responseCode = "200",
+            description = "OK",
+            content = @Content(mediaType = "*/*", schema = @Schema(type = "string", format = "byte")))
+    void paper(@PathVariable String id, @PathVariable String paper, HttpServletResponse response) throws IOException {
+        papers.download(keep.readable(seen(id), Ids.of(paper))).send(response);
     }
 
     static String name(MultipartFile file) {

@@ -1,6 +1,5 @@
 package org.hito.council.session.web;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -164,12 +163,10 @@ class AgendaPages {
             @PathVariable String id,
             @PathVariable int number,
             @RequestParam MultipartFile file,
-            RedirectAttributes flash)
-            throws IOException {
+            RedirectAttributes flash) {
         Session session = seen(id);
-        byte[] content = file.getBytes();
         return told.typed("/sessions/" + session.id(), flash, () -> {
-            keep.add(session.id(), number, AgendaApi.name(file), content);
+            keep.add(session.id(), number, AgendaApi.name(file), file);
             return "council.agenda.paper-added";
         });
     }

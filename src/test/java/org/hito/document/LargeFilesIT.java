@@ -1,0 +1,203 @@
+package org.hito.document;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.hito.HitoApplication;
+import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.identity.Tokens;
+import org.hito.platform.Sha256;
+import org.hito.testing.ChildJvm;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.core.env.Environment;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Files of the largest allowed size, in parallel, against a server with a heap of 256 MB. */
+@HitoTest(properties = "hito.test.alone=large-files")
+class LargeFilesIT {
+
+    private static final int PARALLEL = 16;
+    private static final int SIZE = 20 << 20;
+    private static final String BOUNDARY = "----large";
+    private static final List<String> SMALL_HEAP =
+            List.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    @TempDir
+    Path folder;
+
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    Tokens tokens;
+
+    @Autowired
+    Environment environment;
+
+    private int port;
+    private String bearer = "";
+
+    @Test
+    void sixteenUploadsAndDownloadsAtOnceFitIntoTheHeap() throws Exception {
+        Stage stage = scene.registered();
+        bearer = "Bearer " + tokens.make(stage.director()).token();
+        Path csv = filled("list.csv", "Nombre;Tipo\n", "\n");
+        List<Path> files = List.of(filled("study.pdf", "%PDF-1.4\n", "\n%%EOF\n"), csv, docx());
+        List<String> hashes = new ArrayList<>();
+        for (Path file : files) {
+            hashes.add(sha256(Files.newInputStream(file)));
+        }
+
+        try (ChildJvm server = start()) {
+            server.awaitLine("Hito is ready");
+            List<String> ids = inParallel(PARALLEL, i -> {
+                HttpResponse<String> stored =
+                        upload("/api/documents?initiative=" + stage.initiative(), files.get(i % files.size()));
+                assertThat(stored.statusCode()).as(stored.body()).isEqualTo(201);
+                return JsonMapper.shared().readTree(stored.body()).path("id").asString();
+            });
+            List<String> downloaded = inParallel(PARALLEL, i -> download(ids.get(i)));
+            assertThat(downloaded)
+                    .isEqualTo(IntStream.range(0, PARALLEL)
+                            .mapToObj(i -> hashes.get(i % files.size()))
+                            .toList());
+
+            // a spreadsheet is parsed in memory, so large ones take turns; this one has too many lines
+            assertThat(inParallel(6, i -> upload("/api/actor-imports", csv).statusCode()))
+                    .containsOnly(413);
+            assertThat(server.isAlive()).isTrue();
+        }
+    }
+
+    private ChildJvm start() throws IOException {
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = free.getLocalPort();
+        }
+        List<String> arguments = new ArrayList<>(List.of(
+                "--spring.profiles.active=plain",
+                "--server.address=127.0.0.1",
+                "--server.port=" + port,
+                "--hito.data-dir=" + folder.resolve("data")));
+        for (String setting : List.of(
+                "datasource.url",
+                "datasource.username",
+                "datasource.password",
+                "flyway.url",
+                "flyway.user",
+                "flyway.password")) {
+            arguments.add("--spring." + setting + "=" + environment.getRequiredProperty("spring." + setting));
+        }
+        return ChildJvm.start(SMALL_HEAP, HitoApplication.class, arguments.toArray(String[]::new));
+    }
+
+    private HttpResponse<String> upload(String path, Path file) throws IOException, InterruptedException {
+        String head = "--%s\r\nContent-Disposition: form-data; name=\"file\"; filename=\"%s\"\r\n\r\n"
+                .formatted(BOUNDARY, file.getFileName());
+        return http.send(
+                request(path)
+                        .header("Content-Type", "multipart/form-data; boundary=" + BOUNDARY)
+                        .POST(BodyPublishers.concat(
+                                BodyPublishers.ofString(head),
+                                BodyPublishers.ofFile(file),
+                                BodyPublishers.ofString("\r\n--" + BOUNDARY + "--\r\n")))
+                        .build(),
+                BodyHandlers.ofString());
+    }
+
+    private String download(String id) throws IOException, InterruptedException {
+        HttpResponse<InputStream> response =
+                http.send(request("/api/documents/" + id).build(), BodyHandlers.ofInputStream());
+        assertThat(response.statusCode()).isEqualTo(200);
+        return sha256(response.body());
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .header("Authorization", bearer);
+    }
+
+    private interface Call<T> {
+        T number(int i) throws Exception;
+    }
+
+    private static <T> List<T> inParallel(int count, Call<T> call) throws Exception {
+        ExecutorService threads = Executors.newFixedThreadPool(count);
+        try {
+            List<Callable<T>> calls = IntStream.range(0, count)
+                    .<Callable<T>>mapToObj(i -> () -> call.number(i))
+                    .toList();
+            List<T> results = new ArrayList<>();
+            for (Future<T> result : threads.invokeAll(calls)) {
+                results.add(result.get());
+            }
+            return results;
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private Path filled(String name, String start, String end) throws IOException {
+        return Files.writeString(folder.resolve(name), start + lines(SIZE - start.length() - end.length()) + end);
+    }
+
+    private Path docx() throws IOException {
+        Path file = folder.resolve("plan.docx");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
+            zip.setLevel(Deflater.NO_COMPRESSION);
+            zip.putNextEntry(new ZipEntry("[Content_Types].xml"));
+            zip.putNextEntry(new ZipEntry("word/document.xml"));
+            zip.write(lines(SIZE - (64 << 10)).getBytes(US_ASCII));
+        }
+        return file;
+    }
+
+    /** Numbered lines, so that slices in the wrong order change the hash. */
+    private static String lines(int length) {
+        StringBuilder text = new StringBuilder(length + 100);
+        for (int line = 0; text.length() < length; line++) {
+            text.append("Empresa de confecciones ").append(line).append(";Empresa\n");
+        }
+        return text.substring(0, length);
+    }
+
+    private static String sha256(InputStream content) throws IOException {
+        MessageDigest digest = Sha256.digest();
+        try (InputStream in = new DigestInputStream(content, digest)) {
+            in.transferTo(OutputStream.nullOutputStream());
+        }
+        return HexFormat.of().formatHex(digest.digest());
+    }
+}
