@@ -1,12 +1,14 @@
 // Opens the list at the door of an encounter where there is no network, as it was last.
 const CACHE = "hito-door";
-const DOOR = /^\/encounters\/[^/]+\/door$/;
+// This script is served from <prefix>/encounters/.
+const ASSETS = new URL("../assets/", self.location).pathname;
+const DOOR = /\/encounters\/[^/]+\/door$/;
 
 self.addEventListener("install", () => self.skipWaiting());
 self.addEventListener("activate", (event) => event.waitUntil(self.clients.claim()));
 self.addEventListener("fetch", (event) => {
   const { pathname, origin } = new URL(event.request.url);
-  if (event.request.method === "GET" && origin === self.location.origin && (DOOR.test(pathname) || pathname.startsWith("/assets/"))) {
+  if (event.request.method === "GET" && origin === self.location.origin && (DOOR.test(pathname) || pathname.startsWith(ASSETS))) {
     event.respondWith(answer(event.request, pathname));
   }
 });

@@ -1,5 +1,6 @@
 // The list at the door of an encounter. Marks are kept on the phone until the server has them: nothing is lost without network.
 import { csrf } from "./csrf.js";
+import { prefixed } from "./prefix.js";
 
 const EVERY = 20000;
 const CACHE = "hito-door";
@@ -8,7 +9,7 @@ const page = document.querySelector("[data-door]");
 const list = page.querySelector("[data-door-list]");
 const adding = page.querySelector(".door-new");
 const place = "hito-door-" + page.dataset.encounter;
-const url = "/encounters/" + page.dataset.encounter + "/door/marks";
+const url = prefixed(`/encounters/${page.dataset.encounter}/door/marks`);
 const plain = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase().trim();
 let token = csrf();
 let sending = false;
@@ -219,7 +220,7 @@ function say(failure) {
   state.textContent = waiting ? page.dataset.waiting.replace("#", waiting) : failure ? page.dataset.away : page.dataset.sent;
   state.classList.toggle("is-waiting", waiting > 0);
   if (failure === SIGN_IN) {
-    const link = Object.assign(document.createElement("a"), { href: "/sign-in?to=" + encodeURIComponent(location.pathname), textContent: page.dataset.signIn });
+    const link = Object.assign(document.createElement("a"), { href: prefixed("/sign-in?to=") + encodeURIComponent(location.pathname.slice(prefixed("").length)), textContent: page.dataset.signIn });
     state.append(" ", link);
   }
 }
@@ -260,8 +261,8 @@ async function keepPage() {
     return;
   }
   try {
-    await navigator.serviceWorker.register("/encounters/door-worker.js", { scope: "/encounters/" });
-    const parts = performance.getEntriesByType("resource").map((it) => new URL(it.name)).filter((it) => it.pathname.startsWith("/assets/"));
+    await navigator.serviceWorker.register(prefixed("/encounters/door-worker.js"), { scope: prefixed("/encounters/") });
+    const parts = performance.getEntriesByType("resource").map((it) => new URL(it.name)).filter((it) => it.pathname.startsWith(prefixed("/assets/")));
     const cache = await caches.open(CACHE);
     await cache.addAll([location.pathname, ...new Set(parts.map((it) => it.pathname))]);
   } catch {

@@ -1,10 +1,12 @@
 // Organisations, people and economic activities are found by part of their name. What is not there stays as it was typed.
+import { prefixed } from "./prefix.js";
+
 const PLACES = {
-  organisation: ["/actors/names"],
-  person: ["/contacts/names"],
-  anybody: ["/actors/names", "/contacts/names"],
-  activity: ["/activities/names"],
-  "firm-tax-id": ["/actors/names?kind=FIRM&identified=true"],
+  organisation: [prefixed("/actors/names")],
+  person: [prefixed("/contacts/names")],
+  anybody: [prefixed("/actors/names"), prefixed("/contacts/names")],
+  activity: [prefixed("/activities/names")],
+  "firm-tax-id": [prefixed("/actors/names?kind=FIRM&identified=true")],
 };
 const PAUSE = 200;
 const LEAST = 2;

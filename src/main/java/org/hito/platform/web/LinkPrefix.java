@@ -25,7 +25,8 @@ public class LinkPrefix extends AbstractTemplateHandler {
             "hx-post",
             "data-autosave-url",
             "data-refresh-url",
-            "data-model-url");
+            "data-model-url",
+            "data-viewer");
 
     private static final List<String> LEADING = List.of("href", "hx-get");
 

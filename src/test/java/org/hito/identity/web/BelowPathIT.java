@@ -2,25 +2,34 @@ package org.hito.identity.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.hito.identity.Role;
 import org.hito.identity.TestPeople;
+import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.test.context.ActiveProfiles;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 /** Hito below a path of its server, and with a proxy named that is not the one that asks. */
-@HitoTest(
-        webEnvironment = WebEnvironment.RANDOM_PORT,
-        properties = {"server.servlet.context-path=/hito", "hito.proxies=192.0.2.1"})
+@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT)
+@ActiveProfiles("demo")
 class BelowPathIT {
 
     private static final String PASSWORD = "cuatro hitos en marcha";
@@ -36,6 +45,49 @@ class BelowPathIT {
 
     @Autowired
     TestPeople people;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    @Qualifier("requestMappingHandlerMapping")
+    RequestMappingHandlerMapping mappings;
+
+    /** Not inline properties, with which the demonstration would be played again for this test alone. */
+    @DynamicPropertySource
+    static void belowPath(DynamicPropertyRegistry settings) {
+        settings.add("server.servlet.context-path", () -> PREFIX);
+        settings.add("hito.proxies", () -> "192.0.2.1");
+        settings.add("hito.mail.public-url", () -> "http://localhost:8080");
+    }
+
+    @Test
+    void everyLinkFormAndRedirectStaysBelowThePrefix() throws Exception {
+        PrefixCrawler crawler = new PrefixCrawler(port, PREFIX, mappings);
+        for (String person : List.of("director", "auditor", "admin", "secretary", "firm")) {
+            crawler.crawl(as.session(person), List.of("/", "/public"));
+        }
+
+        assertThat(crawler.faults()).isEmpty();
+        assertThat(crawler.requested())
+                .hasSizeGreaterThan(150)
+                .anyMatch(it -> it.startsWith(PREFIX + "/cockpit/report?"))
+                .anyMatch(it -> it.endsWith(".woff2"));
+    }
+
+    /** No crawler sees the requests that scripts make. */
+    @Test
+    void scriptsPrefixEveryPathThatTheyName() throws IOException {
+        Pattern bare = Pattern.compile("(?<!prefixed\\()[\"'`]/[a-z]+[/?][^\\n]*");
+        List<Path> scripts;
+        try (Stream<Path> files = Files.list(Path.of("src/main/frontend/js"))) {
+            scripts = files.toList();
+        }
+
+        assertThat(scripts).isNotEmpty().allSatisfy(script -> assertThat(Files.readString(script))
+                .as(script.toString())
+                .doesNotContainPattern(bare));
+    }
 
     @Test
     void everyLinkOfAPageLeadsSomewhere() throws Exception {

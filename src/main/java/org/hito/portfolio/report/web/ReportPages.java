@@ -39,7 +39,8 @@ class ReportPages {
             HttpServletRequest request,
             HttpServletResponse response,
             Model model) {
-        String report = "/cockpit/report" + (request.getQueryString() == null ? "" : "?" + request.getQueryString());
+        String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
+        String report = request.getContextPath() + "/cockpit/report" + query;
         Filter filter = new Filter(status, phase, q, late, mine);
         if (initiatives.page(filter, null, FEW).next() == null) {
             response.setHeader("Location", report);
