@@ -19,12 +19,33 @@ class RecordedRefusals implements RefusalLog {
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void refused(
             String problem, String method, String path, String detail, List<Object> figures, String origin) {
+        trail.record(entry(problem, method, path, detail, figures, origin));
+    }
+
+    @Override
+    @Transactional(propagation = Propagation.REQUIRES_NEW)
+    public void summarised(
+            String problem,
+            String method,
+            String path,
+            String detail,
+            List<Object> figures,
+            String origin,
+            Repeats repeats) {
+        trail.record(entry(problem, method, path, detail, figures, origin)
+                .with("count", repeats.count())
+                .with("since", repeats.since().toString())
+                .with("until", repeats.until().toString()));
+    }
+
+    private static TrailEntry entry(
+            String problem, String method, String path, String detail, List<Object> figures, String origin) {
         TrailEntry entry = TrailEntry.of(Stream.SYSTEM, "access.refused")
                 .with("problem", problem)
                 .with("method", method)
                 .with("path", path)
                 .with("detail", detail)
                 .with("origin", origin);
-        trail.record(figures.isEmpty() ? entry : entry.with("figures", figures));
+        return figures.isEmpty() ? entry : entry.with("figures", figures);
     }
 }

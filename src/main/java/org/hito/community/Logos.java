@@ -76,8 +76,8 @@ public class Logos {
     }
 
     private static BufferedImage read(byte[] picture) {
-        if (picture.length == 0 || picture.length > MOST_BYTES) {
-            throw new BadInput("problem.setting-logo", MOST_BYTES / 1_000_000);
+        if (picture.length > MOST_BYTES) {
+            throw new BadInput("problem.file-too-large", MOST_BYTES / 1_000_000);
         }
         try (ImageInputStream stream = ImageIO.createImageInputStream(new ByteArrayInputStream(picture))) {
             Iterator<ImageReader> readers = ImageIO.getImageReaders(stream);
@@ -85,10 +85,13 @@ public class Logos {
                 ImageReader reader = readers.next();
                 reader.setInput(stream);
                 // asked first: a small file can unfold to a picture that fills the memory
-                if (reader.getWidth(0) <= MOST_POINTS && reader.getHeight(0) <= MOST_POINTS) {
-                    return reader.read(0);
+                if (reader.getWidth(0) > MOST_POINTS || reader.getHeight(0) > MOST_POINTS) {
+                    throw new BadInput("problem.picture-too-large", MOST_POINTS);
                 }
+                return reader.read(0);
             }
+        } catch (BadInput tooLarge) {
+            throw tooLarge;
         } catch (IOException | RuntimeException unreadable) {
             throw new BadInput("problem.setting-logo", MOST_BYTES / 1_000_000);
         }

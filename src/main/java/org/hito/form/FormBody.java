@@ -89,8 +89,11 @@ public final class FormBody {
                 characters += value == null ? 0 : value.length();
             }
         }
-        if (count > MOST_PARAMETERS || characters > MOST_CHARACTERS) {
-            throw new TooLarge("problem.too-large");
+        if (count > MOST_PARAMETERS) {
+            throw new TooLarge("problem.too-many-fields", MOST_PARAMETERS);
+        }
+        if (characters > MOST_CHARACTERS) {
+            throw new TooLarge("problem.too-many-characters", MOST_CHARACTERS);
         }
     }
 }

@@ -1,5 +1,6 @@
 package org.hito.platform;
 
+import java.time.Instant;
 import java.util.List;
 
 /** Keeps refusals on record, in a transaction of its own that begins after the refused one has ended. */
@@ -14,4 +15,17 @@ public interface RefusalLog {
      * @param origin network address that it came from
      */
     void refused(String problem, String method, String path, String detail, List<Object> figures, String origin);
+
+    /** How many refusals a summary stands for, and when the first and the last of them happened. */
+    record Repeats(int count, Instant since, Instant until) {}
+
+    /** One entry for refusals that have no entries of their own. The other parameters describe the first of them. */
+    void summarised(
+            String problem,
+            String method,
+            String path,
+            String detail,
+            List<Object> figures,
+            String origin,
+            Repeats repeats);
 }

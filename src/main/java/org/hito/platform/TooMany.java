@@ -14,6 +14,12 @@ public class TooMany extends ProblemException {
         this.wait = wait;
     }
 
+    /** For a message that shows the seconds to wait as {0} and the limit as {1}. */
+    public TooMany(Duration wait, String messageKey, int limit) {
+        super(messageKey, seconds(wait), limit);
+        this.wait = wait;
+    }
+
     /** Full seconds, at least one, as {@code Retry-After} has them. */
     public long retryAfter() {
         return seconds(wait);

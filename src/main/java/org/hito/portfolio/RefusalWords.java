@@ -24,9 +24,16 @@ class RefusalWords {
 
     /**
      * @param refused {@code detail} as it was recorded, which is the key of a sentence, or names fields of a form; and {@code
-     *     problem}, its type; {@code figures} fill its places, which earlier entries leave open
+     *     problem}, its type; {@code figures} fill its places, which earlier entries leave open; a summary has a {@code count}
      */
     String said(Map<String, @Nullable Object> refused) {
+        String reason = reason(refused);
+        return refused.get("count") instanceof Number count
+                ? reason + " " + filled("problem.refusals-summarised", count)
+                : reason;
+    }
+
+    private String reason(Map<String, @Nullable Object> refused) {
         Object detail = refused.get("detail");
         Object type = refused.get("problem");
         String said = refused.get("figures") instanceof List<?> figures

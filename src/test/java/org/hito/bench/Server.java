@@ -110,6 +110,9 @@ final class Server implements AutoCloseable {
         command.addAll(List.of("--server.address=127.0.0.1", "--server.port=" + port, "--hito.data-dir=" + data));
         // what comes by itself some minutes after a start would meet one side of a row, and not the other
         command.addAll(List.of("--hito.checks.after=12h", "--hito.steps.keep=0"));
+        // a benchmark is one address and a few people at full speed: the limits are checked but never reached
+        Stream.of("public-per-minute", "uploads-per-hour", "exports-per-hour")
+                .forEach(limit -> command.add("--hito.limits." + limit + "=1000000000"));
         command.addAll(settings);
         return new Server(command, port, "/sign-in", data.resolveSibling(data.getFileName() + ".log"));
     }

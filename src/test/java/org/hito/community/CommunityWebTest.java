@@ -213,6 +213,23 @@ class CommunityWebTest {
     }
 
     @Test
+    void anOversizedLogoIsToldWhichLimitItExceeds() throws Exception {
+        ByteArrayOutputStream wide = new ByteArrayOutputStream();
+        ImageIO.write(new BufferedImage(6001, 1, BufferedImage.TYPE_INT_RGB), "png", wide);
+
+        mvc.perform(multipart("/api/community/logo")
+                        .file("file", wide.toByteArray())
+                        .header("Accept-Language", "en")
+                        .with(as.person(admin)))
+                .andExpect(jsonPath("$.detail", containsString("limit of 6,000 pixels")));
+        mvc.perform(multipart("/api/community/logo")
+                        .file("file", new byte[4_000_001])
+                        .header("Accept-Language", "en")
+                        .with(as.person(admin)))
+                .andExpect(jsonPath("$.detail", containsString("limit of 4 MB")));
+    }
+
+    @Test
     void theStartPageSaysWhatIsToDoToWhoeverAdministers() throws Exception {
         UUID director = people.person("ana", "DIRECTOR");
 

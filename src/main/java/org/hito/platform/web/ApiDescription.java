@@ -123,6 +123,22 @@ class ApiDescription {
         });
     }
 
+    @Bean
+    GlobalOpenApiCustomizer rateLimitResponses() {
+        return document -> document.getPaths()
+                .forEach((path, item) -> item.readOperationsMap().forEach((method, operation) -> {
+                    boolean upload = operation.getRequestBody() != null
+                            && operation.getRequestBody().getContent() != null
+                            && operation.getRequestBody().getContent().containsKey("multipart/form-data");
+                    if (upload || RateLimits.isExport(method.name(), path)) {
+                        operation
+                                .getResponses()
+                                .addApiResponse(
+                                        "429", refusal("Rate limit exceeded; Retry-After says when to try again"));
+                    }
+                }));
+    }
+
     private static String id(HandlerMethod handler) {
         String type = handler.getBeanType().getSimpleName().replaceAll("(Api|Page|Pages)$", "");
         return Character.toLowerCase(type.charAt(0)) + type.substring(1) + "_"

@@ -37,26 +37,30 @@ class BodyLimit {
         }
         long told = request.getContentLengthLong();
         if (told > bytes && type.startsWith(MediaType.APPLICATION_FORM_URLENCODED_VALUE)) {
-            throw new TooLarge("problem.too-large");
+            throw tooLarge();
         }
         return told >= 0 && told <= bytes ? request : new Limited(request, told > bytes ? 0 : bytes);
     }
 
-    /** Counts a body while it is read. */
-    private static final class Limited extends HttpServletRequestWrapper {
+    private TooLarge tooLarge() {
+        return new TooLarge("problem.body-too-large", TooLarge.megabytes(bytes));
+    }
 
-        private final long bytes;
+    /** Counts a body while it is read. */
+    private final class Limited extends HttpServletRequestWrapper {
+
+        private final long allowed;
         private @Nullable ServletInputStream body;
 
-        Limited(HttpServletRequest request, long bytes) {
+        Limited(HttpServletRequest request, long allowed) {
             super(request);
-            this.bytes = bytes;
+            this.allowed = allowed;
         }
 
         @Override
         public ServletInputStream getInputStream() throws IOException {
             if (body == null) {
-                body = new Counted(super.getInputStream(), bytes);
+                body = new Counted(super.getInputStream(), allowed);
             }
             return body;
         }
@@ -68,14 +72,14 @@ class BodyLimit {
         }
     }
 
-    private static final class Counted extends ServletInputStream {
+    private final class Counted extends ServletInputStream {
 
         private final ServletInputStream body;
         private long left;
 
-        Counted(ServletInputStream body, long bytes) {
+        Counted(ServletInputStream body, long allowed) {
             this.body = body;
-            this.left = bytes;
+            this.left = allowed;
         }
 
         @Override
@@ -95,7 +99,7 @@ class BodyLimit {
         private void count(int read) {
             left -= Math.max(read, 0);
             if (left < 0) {
-                throw new TooLarge("problem.too-large");
+                throw tooLarge();
             }
         }
 

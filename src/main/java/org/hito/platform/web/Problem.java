@@ -61,6 +61,11 @@ record Problem(
         return new Problem(type, status, messageKey, args, members, headers, detail, false);
     }
 
+    /** The same problem with a more specific message. */
+    Problem saying(String key, Object... values) {
+        return new Problem(type, status, key, values, members, headers, key, recorded);
+    }
+
     Problem with(HttpHeaders more) {
         return new Problem(type, status, messageKey, args, members, more, detail, recorded);
     }

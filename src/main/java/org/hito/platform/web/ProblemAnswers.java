@@ -35,12 +35,19 @@ public class ProblemAnswers {
     private final LocaleResolver locales;
     private final JsonMapper json;
     private final RefusalRecorder recorder;
+    private final RequestLimits limits;
 
-    ProblemAnswers(MessageSource texts, LocaleResolver locales, JsonMapper json, RefusalRecorder recorder) {
+    ProblemAnswers(
+            MessageSource texts,
+            LocaleResolver locales,
+            JsonMapper json,
+            RefusalRecorder recorder,
+            RequestLimits limits) {
         this.texts = texts;
         this.locales = locales;
         this.json = json;
         this.recorder = recorder;
+        this.limits = limits;
     }
 
     /** Answers from a filter; the page is drawn by the error dispatch that follows. */
@@ -88,8 +95,9 @@ public class ProblemAnswers {
     }
 
     private @Nullable ModelAndView answer(
-            Problem problem, @Nullable Throwable failure, HttpServletRequest request, HttpServletResponse response)
+            Problem general, @Nullable Throwable failure, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
+        Problem problem = limits.named(general, failure);
         recorder.record(problem, request);
         Map<String, Object> told = told(problem, failure, request);
         response.resetBuffer();

@@ -9,7 +9,6 @@ import org.hito.platform.Actor;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.FramePerson;
-import org.hito.platform.RefusalLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -39,11 +38,11 @@ class RefusalRecorder {
     /** A milestone, or a day with or without its time as pages write it. */
     private static final Pattern FIGURE = Pattern.compile("M\\d|\\d{1,2} \\p{L}{3,4}\\.? \\d{4}(, \\d{1,2}:\\d{2})?");
 
-    private final RefusalLog refusals;
+    private final RefusalFloods refusals;
     private final CurrentActor currentActor;
     private final ObjectProvider<FramePerson> people;
 
-    RefusalRecorder(RefusalLog refusals, CurrentActor currentActor, ObjectProvider<FramePerson> people) {
+    RefusalRecorder(RefusalFloods refusals, CurrentActor currentActor, ObjectProvider<FramePerson> people) {
         this.people = people;
         this.refusals = refusals;
         this.currentActor = currentActor;
@@ -56,13 +55,14 @@ class RefusalRecorder {
             return;
         }
         try {
-            refusals.refused(
+            refusals.record(new RefusalCounts.Refusal(
+                    currentActor.person(),
                     problem.type(),
                     request.getMethod(),
                     Paths.asked(request),
                     problem.detail(),
                     figures(problem),
-                    request.getRemoteAddr());
+                    request.getRemoteAddr()));
         } catch (RuntimeException e) {
             LOG.error("A refusal ({}) could not be recorded", problem.type(), e);
         }

@@ -19,7 +19,11 @@ import tools.jackson.databind.json.JsonMapper;
 class BrokenOffTest {
 
     private final ProblemAnswers answers = new ProblemAnswers(
-            mock(MessageSource.class), mock(LocaleResolver.class), new JsonMapper(), mock(RefusalRecorder.class));
+            mock(MessageSource.class),
+            mock(LocaleResolver.class),
+            new JsonMapper(),
+            mock(RefusalRecorder.class),
+            mock(RequestLimits.class));
 
     @Test
     void a_failure_in_the_middle_of_an_answer_is_logged_and_thrown_on(CapturedOutput log) {

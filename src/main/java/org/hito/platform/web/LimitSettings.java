@@ -1,0 +1,33 @@
+package org.hito.platform.web;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * Rate limits, and how many refusals get an audit entry of their own. Zero switches a limit off.
+ *
+ * @param publicPerMinute requests without sign-in from one network address
+ * @param uploadsPerHour requests with files from one person
+ * @param exportsPerHour expensive exports by one person
+ * @param identicalRefusals identical refusals of one person in ten minutes; further ones are summarised
+ * @param refusalsPerPerson refusals of any kind of one person in ten minutes; further ones are summarised
+ */
+@ConfigurationProperties("hito.limits")
+public record LimitSettings(
+        @DefaultValue("600") int publicPerMinute,
+        @DefaultValue("600") int uploadsPerHour,
+        @DefaultValue("240") int exportsPerHour,
+        @DefaultValue("10") int identicalRefusals,
+        @DefaultValue("300") int refusalsPerPerson) {
+
+    public LimitSettings {
+        if (publicPerMinute < 0
+                || uploadsPerHour < 0
+                || exportsPerHour < 0
+                || identicalRefusals < 0
+                || refusalsPerPerson < 0) {
+            throw new IllegalArgumentException(
+                    "A setting below hito.limits is negative. Use a positive number, or 0 for no limit");
+        }
+    }
+}

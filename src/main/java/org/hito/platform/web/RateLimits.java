@@ -1,0 +1,126 @@
+package org.hito.platform.web;
+
+import static io.github.bucket4j.TimeMeter.SYSTEM_NANOTIME;
+
+import jakarta.servlet.DispatcherType;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.platform.CurrentActor;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.http.HttpMethod;
+import org.springframework.stereotype.Component;
+import org.springframework.web.method.HandlerMethod;
+import org.springframework.web.multipart.MultipartRequest;
+import org.springframework.web.servlet.HandlerInterceptor;
+import org.springframework.web.servlet.HandlerMapping;
+import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import org.springframework.web.util.WebUtils;
+
+/** Applies the rate limits: to public pages per network address, and to uploads and expensive exports per person. */
+@Component
+@EnableConfigurationProperties(LimitSettings.class)
+class RateLimits implements HandlerInterceptor, WebMvcConfigurer {
+
+    /** The routes of expensive exports, without {@code /api}: a page and its API endpoint share one allowance. */
+    static final Set<String> EXPORTS = Set.of(
+            "GET /actors.csv",
+            "GET /actors.xlsx",
+            "GET /audit/clues.csv",
+            "GET /audit/clues.json",
+            "GET /audit/events.ocel.json",
+            "GET /audit/proof.zip",
+            "GET /audit/sample.zip",
+            "GET /audit/search.csv",
+            "GET /audit/search.json",
+            "GET /audit/times.csv",
+            "GET /cockpit/report",
+            "GET /community/export.zip",
+            "GET /decisions/export",
+            "GET /initiatives/{id}/history.csv",
+            "GET /initiatives/{id}/history.json",
+            "GET /initiatives/{id}/proof.zip",
+            "GET /portfolio/report",
+            "GET /rounds/{id}/proof.zip",
+            "POST /audit/proof",
+            "POST /audit/sample/proof",
+            "POST /community/export",
+            "POST /initiatives/{id}/proof",
+            "POST /rounds/{id}/proof");
+
+    private static final int IPV6_GROUPS = 8;
+    private static final int IPV6_NETWORK_GROUPS = 4;
+
+    private final CurrentActor currentActor;
+    private final RateLimit publicPages;
+    private final RateLimit uploads;
+    private final RateLimit exports;
+
+    RateLimits(LimitSettings settings, CurrentActor currentActor) {
+        this.currentActor = currentActor;
+        publicPages = new RateLimit(
+                settings.publicPerMinute(), Duration.ofMinutes(1), "problem.too-many-requests", SYSTEM_NANOTIME);
+        uploads = new RateLimit(
+                settings.uploadsPerHour(), Duration.ofHours(1), "problem.too-many-uploads", SYSTEM_NANOTIME);
+        exports = new RateLimit(
+                settings.exportsPerHour(), Duration.ofHours(1), "problem.too-many-exports", SYSTEM_NANOTIME);
+    }
+
+    @Override
+    public void addInterceptors(InterceptorRegistry registry) {
+        registry.addInterceptor(this);
+    }
+
+    @Override
+    public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
+        if (!(handler instanceof HandlerMethod) || request.getDispatcherType() != DispatcherType.REQUEST) {
+            return true;
+        }
+        UUID person = currentActor.get().person();
+        String route = String.valueOf(request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE));
+        if (person == null) {
+            publicPages.consume(network(request.getRemoteAddr()));
+        } else if (isExport(request.getMethod(), route)) {
+            exports.consume(person.toString());
+        } else if (hasFile(request)) {
+            uploads.consume(person.toString());
+        }
+        return true;
+    }
+
+    /** A HEAD request does the same work as a GET request. */
+    static boolean isExport(String method, String route) {
+        String path = route.startsWith("/api/") ? route.substring("/api".length()) : route;
+        return EXPORTS.contains((HttpMethod.HEAD.matches(method) ? "GET" : method) + " " + path);
+    }
+
+    /** A form with a file field is sent as multipart even when no file was chosen. */
+    private static boolean hasFile(HttpServletRequest request) {
+        MultipartRequest multipart = WebUtils.getNativeRequest(request, MultipartRequest.class);
+        return multipart != null
+                && multipart.getMultiFileMap().values().stream()
+                        .flatMap(List::stream)
+                        .anyMatch(it -> !it.isEmpty());
+    }
+
+    /** An IPv4 address, or the /64 network of an IPv6 address, because one IPv6 client can use any address in it. */
+    static String network(String address) {
+        if (address.contains(".") || !address.contains(":")) {
+            return address;
+        }
+        String[] halves = address.split("::", -1);
+        String full = address;
+        if (halves.length == 2) {
+            String before = halves[0].isEmpty() ? "0" : halves[0];
+            String after = halves[1].isEmpty() ? "0" : halves[1];
+            int omitted = IPV6_GROUPS - (before + ":" + after).split(":", -1).length;
+            full = before + ":0".repeat(Math.max(0, omitted)) + ":" + after;
+        }
+        List<String> groups = List.of(full.split(":", -1));
+        return String.join(":", groups.subList(0, Math.min(IPV6_NETWORK_GROUPS, groups.size())));
+    }
+}
