@@ -13,21 +13,11 @@ import org.hito.engine.region.RegionModels;
 /** {@code java -jar hito.jar check-models FOLDER}: says what a start with that folder would say, without database or server. */
 public final class CheckModels {
 
-    private static final String NAME = "check-models";
-
     private CheckModels() {}
 
-    public static boolean isAsked(String... args) {
-        return args.length > 0 && args[0].equals(NAME);
-    }
-
-    /** @return 0 where the folder can be used, 1 where it cannot, 2 where none is named */
-    public static int run(PrintStream out, String... args) {
-        if (args.length != 2) {
-            out.println("Name one folder: java -jar hito.jar " + NAME + " FOLDER");
-            return 2;
-        }
-        RegionFolder folder = RegionFolder.read(Path.of(args[1]));
+    /** Prints each fault, and returns whether there is none. */
+    public static boolean usable(Path path, PrintStream out) {
+        RegionFolder folder = RegionFolder.read(path);
         List<ModelFault> faults = new ArrayList<>(folder.faults());
         try {
             faults.addAll(new RegionModels(ModelDeployment.models(), folder.files()).faults());
@@ -38,8 +28,8 @@ public final class CheckModels {
         out.println(
                 faults.isEmpty()
                         ? folder.files().size() + " files, all of them can be used: start Hito with --hito.models-dir="
-                                + args[1]
+                                + path
                         : faults.size() + " to mend");
-        return faults.isEmpty() ? 0 : 1;
+        return faults.isEmpty();
     }
 }

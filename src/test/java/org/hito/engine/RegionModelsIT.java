@@ -160,10 +160,9 @@ class RegionModelsIT {
 
     private static String said(Path folder) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        int result =
-                CheckModels.run(new PrintStream(out, true, StandardCharsets.UTF_8), "check-models", folder.toString());
+        boolean usable = CheckModels.usable(folder, new PrintStream(out, true, StandardCharsets.UTF_8));
         String text = out.toString(StandardCharsets.UTF_8);
-        assertThat(result).isEqualTo(text.contains("to mend") ? 1 : 0);
+        assertThat(usable).isEqualTo(!text.contains("to mend"));
         return text;
     }
 

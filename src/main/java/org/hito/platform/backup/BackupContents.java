@@ -12,6 +12,7 @@ import java.util.Map;
  * @param at when the rows were read
  * @param migrations versions of all that the database had seen
  * @param checkpoint number of the last checkpoint in it, 0 for none
+ * @param sequences the next value of each
  */
 public record BackupContents(
         int format,
@@ -22,7 +23,11 @@ public record BackupContents(
         List<Table> tables,
         Map<String, Long> sequences) {
 
-    static final int FORMAT = 1;
+    /** Everything is in the zip file. Earlier versions read this format too, which makes it the way back from an upgrade. */
+    static final int SELF_CONTAINED = 1;
+
+    /** Evidence files are in the {@link EvidenceStore} beside the zip file. */
+    static final int SHARED_EVIDENCE = 2;
 
     /**
      * @param past whether it holds what rows said before
@@ -33,6 +38,18 @@ public record BackupContents(
         String file() {
             return "tables/" + (past ? "past/" : "") + name + ".copy";
         }
+
+        List<String> columnNames() {
+            return List.of(columns.split(", ", -1));
+        }
+
+        boolean holdsEvidence() {
+            return name.equals("document");
+        }
+    }
+
+    public boolean sharesEvidence() {
+        return format == SHARED_EVIDENCE;
     }
 
     public long rows() {

@@ -1,13 +1,21 @@
 package org.hito.platform.backup;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -28,10 +36,16 @@ public final class BackupFile implements AutoCloseable {
 
     private final ZipFile zip;
     private final BackupContents contents;
+    private final EvidenceStore evidence;
 
-    private BackupFile(ZipFile zip, BackupContents contents) {
+    private BackupFile(ZipFile zip, BackupContents contents, EvidenceStore evidence) {
         this.zip = zip;
         this.contents = contents;
+        this.evidence = evidence;
+    }
+
+    static Path folder(Path file) {
+        return Objects.requireNonNull(file.toAbsolutePath().normalize().getParent());
     }
 
     public static BackupFile open(Path file) {
@@ -41,7 +55,7 @@ public final class BackupFile implements AutoCloseable {
         try {
             ZipFile zip = new ZipFile(file.toFile());
             try {
-                return new BackupFile(zip, contents(zip, file));
+                return new BackupFile(zip, contents(zip, file), new EvidenceStore(folder(file)));
             } catch (IOException | RuntimeException e) {
                 zip.close();
                 throw e;
@@ -59,13 +73,13 @@ public final class BackupFile implements AutoCloseable {
             throw new BackupFailed("%s is no backup of Hito: it has no %s.".formatted(file, CONTENTS));
         }
         BackupContents contents;
-        try (InputStream in = zip.getInputStream(entry)) {
-            contents = JsonMapper.builder().build().readValue(in, BackupContents.class);
+        try (InputStream in = checked(zip, entry)) {
+            contents = JsonMapper.builder().build().readValue(in.readAllBytes(), BackupContents.class);
         } catch (JacksonException e) {
             throw new BackupFailed("%s is no backup of Hito: its %s says nothing.".formatted(file, CONTENTS), e);
         }
         Set<String> unknown = Schema.unknown(contents.migrations());
-        if (contents.format() > BackupContents.FORMAT || !unknown.isEmpty()) {
+        if (contents.format() > BackupContents.SHARED_EVIDENCE || !unknown.isEmpty()) {
             throw new BackupFailed(
                     "The backup %s was written by Hito %s, and this is the older %s: restore it with Hito %s or newer."
                             .formatted(file, contents.version(), ProgramVersion.current(), contents.version()));
@@ -77,9 +91,46 @@ public final class BackupFile implements AutoCloseable {
         return contents;
     }
 
-    /** Rows take about as much again for their indexes. */
+    EvidenceStore evidence() {
+        return evidence;
+    }
+
+    /** The SHA-256 of each evidence file that this backup needs from the store beside it. */
+    List<String> sharedEvidence() throws IOException {
+        List<String> hashes = new ArrayList<>();
+        for (Table table : contents.tables()) {
+            if (contents.sharesEvidence() && table.holdsEvidence()) {
+                try (BufferedReader lines = lines(table)) {
+                    for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                        hashes.add(line.substring(line.lastIndexOf('\t') + 1));
+                    }
+                }
+            }
+        }
+        return hashes;
+    }
+
+    /** Refuses a restore into an embedded database that the disk cannot hold. */
     public void enoughRoom(Path folder) throws IOException {
-        long needed = 2 * zip.stream().mapToLong(ZipEntry::getSize).sum();
+        long shared = 0;
+        for (String sha256 : sharedEvidence()) {
+            shared += evidence.file(sha256).toFile().length();
+        }
+        enoughRoom(folder, shared + shared / 10);
+    }
+
+    /** A trial does not load shared evidence files. */
+    public void enoughRoomForTrial(Path folder) throws IOException {
+        enoughRoom(folder, 0);
+    }
+
+    /** Rows take about as much again for their indexes. Evidence files take little more than half of their hexadecimal text. */
+    private void enoughRoom(Path folder, long more) throws IOException {
+        long needed = more
+                + zip.stream()
+                        .mapToLong(it ->
+                                it.getName().endsWith("/document.copy") ? it.getSize() * 11 / 20 : 2 * it.getSize())
+                        .sum();
         long free = Files.getFileStore(folder).getUsableSpace();
         if (free < needed) {
             throw new BackupFailed(
@@ -93,7 +144,25 @@ public final class BackupFile implements AutoCloseable {
         if (entry == null) {
             throw new IOException("it lacks " + table.file());
         }
-        return zip.getInputStream(entry);
+        return checked(zip, entry);
+    }
+
+    BufferedReader lines(Table table) throws IOException {
+        return new BufferedReader(new InputStreamReader(rows(table), StandardCharsets.UTF_8));
+    }
+
+    /** Fails at the end of a damaged entry. {@link ZipFile} itself does not compare checksums. */
+    private static InputStream checked(ZipFile zip, ZipEntry entry) throws IOException {
+        return new CheckedInputStream(zip.getInputStream(entry), new CRC32()) {
+            @Override
+            public int read(byte[] buffer, int from, int length) throws IOException {
+                int read = super.read(buffer, from, length);
+                if (read < 0 && getChecksum().getValue() != entry.getCrc()) {
+                    throw new IOException(entry.getName() + " is damaged");
+                }
+                return read;
+            }
+        };
     }
 
     /** Puts the checkpoints into the folder of this name below {@code data}. */
@@ -118,7 +187,7 @@ public final class BackupFile implements AutoCloseable {
         Path file = data.resolve(ERASURES);
         if (entry != null && !Files.exists(file)) {
             Files.createFile(file, OwnerOnly.file());
-            try (InputStream in = zip.getInputStream(entry);
+            try (InputStream in = checked(zip, entry);
                     var out = Files.newOutputStream(file)) {
                 in.transferTo(out);
             }

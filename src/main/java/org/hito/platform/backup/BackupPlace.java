@@ -1,17 +1,24 @@
 package org.hito.platform.backup;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
@@ -20,6 +27,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class BackupPlace {
 
+    private static final Logger LOG = LoggerFactory.getLogger(BackupPlace.class);
     private static final DateTimeFormatter MOMENT =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
     private static final Pattern NAME = Pattern.compile("hito-(\\d{8}-\\d{6})\\.zip");
@@ -68,6 +76,46 @@ public class BackupPlace {
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Deletes the shared evidence files that no backup in this folder needs, renamed backups included. While any zip file here cannot be
+     * read, nothing is deleted.
+     */
+    public void deleteUnusedEvidence() {
+        EvidenceStore store = new EvidenceStore(folder);
+        if (!Files.isDirectory(store.folder())) {
+            return;
+        }
+        try {
+            store.exclusively(() -> {
+                Set<String> needed = neededEvidence();
+                store.keepOnly(needed);
+                return needed;
+            });
+        } catch (IOException | SQLException | BackupFailed e) {
+            LOG.warn("Unused evidence files in {} were not deleted: {}", store.folder(), e.getMessage());
+        }
+    }
+
+    private Set<String> neededEvidence() throws IOException {
+        Set<String> needed = new HashSet<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+            for (Path file : files) {
+                if (Files.isRegularFile(file) && !file.toString().endsWith(".part") && isZip(file)) {
+                    try (BackupFile backup = BackupFile.open(file)) {
+                        needed.addAll(backup.sharedEvidence());
+                    }
+                }
+            }
+        }
+        return needed;
+    }
+
+    private static boolean isZip(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return file.toString().endsWith(".zip") || in.read() == 'P' && in.read() == 'K';
         }
     }
 

@@ -2,14 +2,18 @@ package org.hito.platform.backup;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.hito.platform.backup.BackupContents.Table;
 import org.postgresql.PGConnection;
+import org.postgresql.copy.PGCopyOutputStream;
 
 /**
  * Fills an empty database from a backup: tables by the migrations that the backup had seen, then its rows. A database that cannot be filled is left as empty as it was.
@@ -31,32 +35,64 @@ public final class LoadBackup {
         this.database = database;
     }
 
-    /** With everything that this program has changed in the tables since. */
-    public void from(BackupFile file) {
-        asItWas(file);
-        new Schema(database).upgrade();
+    /**
+     * Restores the backup and migrates it to this version.
+     *
+     * @return a sentence for each shared evidence file that is missing or damaged
+     */
+    public List<String> from(BackupFile file) {
+        return upgraded(file, true);
     }
 
+    /** Like {@link #from}, but shared evidence files are only verified and stay empty in the table, so a trial needs no room for them. */
+    public List<String> onTrial(BackupFile file) {
+        return upgraded(file, false);
+    }
+
+    /** Restores a self-contained backup with the schema that it was made of. */
     public void asItWas(BackupFile file) {
+        fill(file, true);
+    }
+
+    private List<String> upgraded(BackupFile file, boolean withEvidence) {
+        List<String> problems = fill(file, withEvidence);
+        new Schema(database).upgrade();
+        return problems;
+    }
+
+    private List<String> fill(BackupFile file, boolean withEvidence) {
+        mustHaveEvidence(file);
         mustBeEmpty();
+        Set<String> problems = new LinkedHashSet<>();
         Schema schema = new Schema(database);
         boolean whole = false;
         try (Connection connection = database.connect()) {
             schema.make(file.contents().migrations());
             connection.setAutoCommit(false);
-            load(connection, file);
+            load(connection, file, new LoadEvidenceRows(file, withEvidence, problems::add));
             connection.commit();
             connection.setAutoCommit(true);
             try (Statement statement = connection.createStatement()) {
                 statement.execute("ANALYZE");
             }
             whole = true;
+            return List.copyOf(problems);
         } catch (IOException | SQLException e) {
             throw new BackupFailed("The backup could not be restored: %s".formatted(e.getMessage()), e);
         } finally {
             if (!whole) {
                 schema.clear();
             }
+        }
+    }
+
+    private static void mustHaveEvidence(BackupFile file) {
+        boolean needed = file.contents().sharesEvidence()
+                && file.contents().tables().stream().anyMatch(it -> it.holdsEvidence() && it.rows() > 0);
+        if (needed && !Files.isDirectory(file.evidence().folder())) {
+            throw new BackupFailed(
+                    "This nightly backup keeps its evidence files in the folder %s, which is missing: copy it together with the zip file. If it is lost, create it empty to restore everything else."
+                            .formatted(file.evidence().folder()));
         }
     }
 
@@ -75,7 +111,8 @@ public final class LoadBackup {
         }
     }
 
-    private static void load(Connection connection, BackupFile file) throws SQLException, IOException {
+    private static void load(Connection connection, BackupFile file, LoadEvidenceRows evidence)
+            throws SQLException, IOException {
         List<String> later = new ArrayList<>();
         try (Statement statement = connection.createStatement()) {
             for (String[] reference : references(statement)) {
@@ -91,7 +128,7 @@ public final class LoadBackup {
             }
             statement.execute("TRUNCATE " + String.join(", ", places));
             for (Table table : file.contents().tables()) {
-                copy(connection, table, file);
+                copy(connection, table, file, evidence);
             }
             for (String place : places) {
                 statement.execute("ALTER TABLE " + place + " ENABLE TRIGGER USER");
@@ -116,18 +153,21 @@ public final class LoadBackup {
         return references;
     }
 
-    private static void copy(Connection connection, Table table, BackupFile file) throws SQLException, IOException {
-        try (InputStream rows = file.rows(table)) {
-            long copied = connection
-                    .unwrap(PGConnection.class)
-                    .getCopyAPI()
-                    .copyIn(
-                            "COPY %s (%s) FROM STDIN".formatted(BackupFile.place(connection, table), table.columns()),
-                            rows);
-            if (copied != table.rows()) {
-                throw new IOException(
-                        "the table %s has %d rows instead of %d".formatted(table.name(), copied, table.rows()));
+    private static void copy(Connection connection, Table table, BackupFile file, LoadEvidenceRows evidence)
+            throws SQLException, IOException {
+        PGConnection postgres = connection.unwrap(PGConnection.class);
+        String sql = "COPY %s (%s) FROM STDIN".formatted(BackupFile.place(connection, table), table.columns());
+        long copied;
+        if (file.contents().sharesEvidence() && table.holdsEvidence()) {
+            copied = evidence.into(new PGCopyOutputStream(postgres, sql), table);
+        } else {
+            try (InputStream rows = file.rows(table)) {
+                copied = postgres.getCopyAPI().copyIn(sql, rows);
             }
+        }
+        if (copied != table.rows()) {
+            throw new IOException(
+                    "the table %s has %d rows instead of %d".formatted(table.name(), copied, table.rows()));
         }
     }
 }

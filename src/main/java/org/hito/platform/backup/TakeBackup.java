@@ -1,5 +1,6 @@
 package org.hito.platform.backup;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
@@ -16,13 +17,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.hito.platform.backup.BackupContents.Table;
 import org.hito.platform.startup.ProgramVersion;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.util.unit.DataSize;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -42,11 +46,16 @@ public final class TakeBackup {
             GROUP BY c.oid, c.relname, c.relnamespace ORDER BY 2, 1
             """;
 
-    private static final String SIZE =
+    /** Bytes of all tables but the evidence, of all evidence files, and of the distinct ones. */
+    private static final String SIZES =
             """
-            SELECT coalesce(sum(pg_table_size(oid)), 0) FROM pg_class
-            WHERE relkind = 'r' AND relnamespace IN (current_schema()::regnamespace, to_regnamespace('hito_was'))
+            SELECT coalesce(sum(pg_table_size(oid)), 0), (SELECT coalesce(sum(size), 0) FROM document),
+              (SELECT coalesce(sum(size), 0) FROM (SELECT DISTINCT sha256, size FROM document) it)
+            FROM pg_class
+            WHERE relkind = 'r' AND relname <> 'document' AND relnamespace IN (current_schema()::regnamespace, to_regnamespace('hito_was'))
             """;
+
+    private static final Logger LOG = LoggerFactory.getLogger(TakeBackup.class);
 
     private final OwnedDatabase database;
     private final Path checkpoints;
@@ -59,22 +68,50 @@ public final class TakeBackup {
         this.erasures = checkpoints.resolveSibling(BackupFile.ERASURES);
     }
 
-    /** The file appears when it is whole, readable for its owner only. */
+    /** Writes a self-contained backup. The file appears when it is complete, readable for its owner only. */
     public BackupContents to(Path file) {
+        return take(file, null, TakeBackup::refuse);
+    }
+
+    /** Writes a backup that shares its evidence files with the other nightly backups in its folder. */
+    public BackupContents sharingEvidence(Path file) {
+        return take(file, new EvidenceStore(BackupFile.folder(file)), TakeBackup::refuse);
+    }
+
+    /** Writes a self-contained backup even if checkpoints were lost: Hito must still start, to report that loss to the auditors. */
+    public BackupContents beforeUpgrade(Path file) {
+        return take(file, null, mismatch -> LOG.warn("The backup {} cannot prove the audit log: {}", file, mismatch));
+    }
+
+    private static void refuse(String mismatch) {
+        throw new BackupFailed(
+                "No backup was written: %s. Name the server's data folder with --hito.data-dir. If its checkpoints are really lost, start Hito once, which reports the loss and signs new ones."
+                        .formatted(mismatch));
+    }
+
+    private BackupContents take(Path file, @Nullable EvidenceStore store, Consumer<String> wrongCheckpoints) {
         Path partial = file.resolveSibling(file.getFileName() + ".part");
-        try (Connection reading = database.connect()) {
-            Files.createDirectories(file.toAbsolutePath().getParent());
-            enoughRoom(reading, file);
-            Files.deleteIfExists(partial);
-            Files.createFile(partial, OwnerOnly.file());
-            BackupContents contents = write(reading, partial);
-            try (FileChannel written = FileChannel.open(partial, StandardOpenOption.WRITE)) {
-                written.force(true);
+        EvidenceStore.Work<BackupContents> work = () -> {
+            try (Connection reading = database.connect()) {
+                CheckpointFolder proofs = snapshot(reading);
+                proofs.mismatch(reading).ifPresent(wrongCheckpoints);
+                Files.createDirectories(BackupFile.folder(file));
+                enoughRoom(reading, BackupFile.folder(file), store);
+                Files.deleteIfExists(partial);
+                Files.createFile(partial, OwnerOnly.file());
+                BackupContents contents = write(reading, proofs, store, partial);
+                try (FileChannel written = FileChannel.open(partial, StandardOpenOption.WRITE)) {
+                    written.force(true);
+                }
+                Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+                return contents;
+            } finally {
+                partial.toFile().delete();
             }
-            Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
-            return contents;
+        };
+        try {
+            return store == null ? work.run() : store.exclusively(work);
         } catch (IOException | SQLException e) {
-            partial.toFile().delete();
             throw new BackupFailed(
                     "The backup %s could not be written (%s). Nothing has changed.".formatted(file, reason(e)), e);
         }
@@ -87,27 +124,32 @@ public final class TakeBackup {
                 : said;
     }
 
-    private static void enoughRoom(Connection connection, Path file) throws SQLException, IOException {
+    private static void enoughRoom(Connection connection, Path folder, @Nullable EvidenceStore store)
+            throws SQLException, IOException {
         try (Statement statement = connection.createStatement();
-                ResultSet size = statement.executeQuery(SIZE)) {
+                ResultSet size = statement.executeQuery(SIZES)) {
             size.next();
-            long free = Files.getFileStore(file.toAbsolutePath().getParent()).getUsableSpace();
-            if (free < size.getLong(1)) {
+            // compressed hexadecimal text takes up to a quarter more than the file itself
+            long evidence = store == null ? size.getLong(2) * 5 / 4 : Math.max(0, size.getLong(3) - store.bytes());
+            long needed = size.getLong(1) + evidence;
+            long free = Files.getFileStore(folder).getUsableSpace();
+            if (free < needed) {
                 throw new BackupFailed(
                         "There is not enough room for a backup in %s: %d MB are free, and it may take %d MB. Make room or name another folder."
                                 .formatted(
-                                        file.toAbsolutePath().getParent(),
+                                        folder,
                                         DataSize.ofBytes(free).toMegabytes(),
-                                        DataSize.ofBytes(size.getLong(1)).toMegabytes() + 1));
+                                        DataSize.ofBytes(needed).toMegabytes() + 1));
             }
         }
     }
 
-    private BackupContents write(Connection reading, Path partial) throws IOException, SQLException {
-        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(partial))) {
+    private BackupContents write(
+            Connection reading, CheckpointFolder proofs, @Nullable EvidenceStore store, Path partial)
+            throws IOException, SQLException {
+        try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(partial)))) {
             zip.setLevel(Deflater.BEST_SPEED);
-            List<Path> proofs = snapshot(reading);
-            for (Path proof : proofs) {
+            for (Path proof : proofs.files()) {
                 zip.putNextEntry(new ZipEntry("checkpoints/" + proof.getFileName()));
                 Files.copy(proof, zip);
             }
@@ -119,14 +161,17 @@ public final class TakeBackup {
             List<Table> tables = new ArrayList<>();
             for (Table table : tables(reading)) {
                 zip.putNextEntry(new ZipEntry(table.file()));
-                tables.add(new Table(table.name(), table.past(), table.columns(), copy(reading, table, zip)));
+                tables.add(
+                        table.holdsEvidence()
+                                ? new WriteEvidenceRows(reading, table, store).to(zip)
+                                : new Table(table.name(), table.past(), table.columns(), copy(reading, table, zip)));
             }
             BackupContents contents = new BackupContents(
-                    BackupContents.FORMAT,
+                    store == null ? BackupContents.SELF_CONTAINED : BackupContents.SHARED_EVIDENCE,
                     ProgramVersion.current(),
                     at,
                     migrations(reading),
-                    proofs.stream().mapToLong(TakeBackup::number).max().orElse(0),
+                    proofs.last(),
                     tables,
                     sequences(reading));
             zip.putNextEntry(new ZipEntry(BackupFile.CONTENTS));
@@ -136,7 +181,7 @@ public final class TakeBackup {
     }
 
     /** From here on the connection reads what is there now; answers the checkpoints that were made by then. */
-    private List<Path> snapshot(Connection reading) throws SQLException, IOException {
+    private CheckpointFolder snapshot(Connection reading) throws SQLException, IOException {
         try (Connection guard = database.connect();
                 Statement waiting = guard.createStatement();
                 Statement first = reading.createStatement()) {
@@ -144,29 +189,13 @@ public final class TakeBackup {
             // data of the first versions know of no checkpoints, and no program of now works on them
             waiting.execute(
                     "DO $$ BEGIN IF to_regclass('audit_checkpoint') IS NOT NULL THEN LOCK TABLE audit_checkpoint IN SHARE MODE; END IF; END $$");
-            List<Path> proofs = proofs();
+            CheckpointFolder proofs = CheckpointFolder.list(checkpoints);
             reading.setAutoCommit(false);
             first.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY");
             first.execute("SELECT 1 FROM audit_stream LIMIT 1");
             guard.rollback();
             return proofs;
         }
-    }
-
-    private List<Path> proofs() throws IOException {
-        if (!Files.isDirectory(checkpoints)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(checkpoints)) {
-            return files.filter(it -> it.getFileName().toString().matches("\\d+\\.json|signing\\.key"))
-                    .sorted()
-                    .toList();
-        }
-    }
-
-    private static long number(Path proof) {
-        String name = proof.getFileName().toString();
-        return name.endsWith(".json") ? Long.parseLong(name.replace(".json", "")) : 0;
     }
 
     private static List<Table> tables(Connection reading) throws SQLException {
@@ -203,14 +232,18 @@ public final class TakeBackup {
         return versions;
     }
 
-    /** The next number of each, as its columns want it. */
+    /** The next value of each sequence, read from the sequence itself: {@code pg_sequences} shows none until its first use after a restore. */
     private static Map<String, Long> sequences(Connection reading) throws SQLException {
         Map<String, Long> next = new TreeMap<>();
         try (Statement statement = reading.createStatement();
+                Statement each = reading.createStatement();
                 ResultSet found = statement.executeQuery(
-                        "SELECT sequencename, coalesce(last_value + increment_by, start_value) FROM pg_sequences WHERE schemaname = current_schema()")) {
+                        "SELECT sequencename, quote_ident(sequencename), increment_by FROM pg_sequences WHERE schemaname = current_schema()")) {
             while (found.next()) {
-                next.put(found.getString(1), found.getLong(2));
+                try (ResultSet state = each.executeQuery("SELECT last_value, is_called FROM " + found.getString(2))) {
+                    state.next();
+                    next.put(found.getString(1), state.getLong(1) + (state.getBoolean(2) ? found.getLong(3) : 0));
+                }
             }
         }
         return next;

@@ -61,7 +61,8 @@ final class OlderServer {
         Path parts = next.begin();
         try {
             Path copy = parts.resolve("all.zip");
-            RunningServer.during(former, place, settings, passwords, it -> new TakeBackup(it, root).to(copy));
+            RunningServer.during(
+                    former, place, settings, passwords, it -> new TakeBackup(it, root).beforeUpgrade(copy));
             RunningServer.during(programs, parts.resolve("postgres"), settings, passwords, it -> {
                 try (BackupFile file = BackupFile.open(copy)) {
                     new LoadBackup(it).asItWas(file);

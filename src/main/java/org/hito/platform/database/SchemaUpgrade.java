@@ -65,7 +65,7 @@ class SchemaUpgrade {
                     last(steps));
             if (backupFirst) {
                 Path file = backups.beforeUpgrade();
-                new TakeBackup(database, data).to(file);
+                new TakeBackup(database, data).beforeUpgrade(file);
                 LOG.info("As they were, they are in {}", file);
             }
         }

@@ -1,7 +1,6 @@
 package org.hito.upkeep.backup;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -18,10 +17,12 @@ import org.hito.platform.backup.BackupPlace;
 import org.hito.platform.backup.BackupPlace.Kept;
 import org.hito.platform.backup.OwnedDatabase;
 import org.hito.platform.backup.TakeBackup;
+import org.hito.platform.database.DatabaseOfSettings;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.stereotype.Component;
 
 /** The backups that are made every night once a folder is set for them, and how they stand. */
@@ -33,7 +34,8 @@ public class Backups {
 
     private final boolean wanted;
     private final LocalTime time;
-    private final Path data;
+    private final boolean selfContained;
+    private final ConfigurableEnvironment settings;
     private final BackupPlace place;
     private final OwnedDatabase database;
     private final Checkpoints checkpoints;
@@ -45,7 +47,8 @@ public class Backups {
     Backups(
             @Value("${hito.backup.folder:}") String folder,
             @Value("${hito.backup.at:02:00}") String time,
-            @Value("${hito.data-dir:./data}") Path data,
+            @Value("${hito.backup.self-contained:false}") boolean selfContained,
+            ConfigurableEnvironment settings,
             BackupPlace place,
             OwnedDatabase database,
             Checkpoints checkpoints,
@@ -54,7 +57,8 @@ public class Backups {
             Clock clock) {
         this.wanted = !folder.isBlank();
         this.time = LocalTime.parse(time);
-        this.data = data;
+        this.selfContained = selfContained;
+        this.settings = settings;
         this.place = place;
         this.database = database;
         this.checkpoints = checkpoints;
@@ -104,7 +108,7 @@ public class Backups {
                 late);
     }
 
-    /** Makes one if its time has come, and lets go of old ones. */
+    /** Makes and checks a backup if one is due. Old backups are deleted only after the new one has proved restorable. */
     void next() {
         if (!wanted || !due()) {
             return;
@@ -112,15 +116,27 @@ public class Backups {
         try {
             checkpoints.make();
             Path file = place.at(clock.instant());
-            new TakeBackup(database, data).to(file);
+            TakeBackup backup = new TakeBackup(database, DatabaseOfSettings.data(settings));
+            if (selfContained) {
+                backup.to(file);
+            } else {
+                backup.sharingEvidence(file);
+            }
+            Outcome check = new CheckBackup(settings).of(file);
             for (Kept old : new Thinning(calendar.zone()).superfluous(place.all())) {
                 Files.delete(old.file());
             }
-            new CheckBackup(data).of(file);
-            failure = null;
-            LOG.info("Backed up to {}, and restored on trial", file);
+            place.deleteUnusedEvidence();
+            if (check.verified()) {
+                failure = null;
+                LOG.info("Backed up to {}, restored on trial and verified", file);
+            } else {
+                failure = check.message();
+                LOG.error("{}", failure);
+            }
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            failure = "An old backup could not be deleted: " + e.getMessage();
+            LOG.error("{}", failure);
         } catch (RuntimeException e) {
             failure = String.valueOf(e.getMessage());
             LOG.error("No backup that could be restored was made: {}", failure);

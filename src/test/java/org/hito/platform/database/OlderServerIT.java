@@ -61,6 +61,8 @@ class OlderServerIT {
                 Connection owner = older.connect()) {
             new LoadBackup(older).from(backup);
             owner.createStatement().execute("INSERT INTO program_version (version) VALUES ('of PostgreSQL 16')");
+            // as a restore leaves it
+            owner.createStatement().execute("SELECT setval('initiative_reference', 42, false)");
         }
     }
 
@@ -70,10 +72,12 @@ class OlderServerIT {
                 Connection application = database.connect("hito_app", "hito");
                 ResultSet row = application
                         .createStatement()
-                        .executeQuery("SELECT version, current_setting('server_version') FROM program_version")) {
+                        .executeQuery(
+                                "SELECT version, current_setting('server_version'), nextval('initiative_reference') FROM program_version")) {
             assertThat(row.next()).isTrue();
             assertThat(row.getString(1)).isEqualTo("of PostgreSQL 16");
             assertThat(row.getString(2)).startsWith("17");
+            assertThat(row.getLong(3)).isEqualTo(42);
         }
         assertThat(folder.resolve("postgresql-16/postgres/data/PG_VERSION")).hasContent("16");
 

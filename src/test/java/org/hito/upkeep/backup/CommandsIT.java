@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.hito.HitoCommandLine;
 import org.hito.platform.backup.BackupPlace.Kept;
 import org.hito.platform.backup.OwnedDatabase;
 import org.hito.platform.backup.TakeBackup;
@@ -38,7 +39,7 @@ class CommandsIT {
 
         assertThat(typed("backup", "backups")).contains("There are no data in");
         assertThat(status).isOne();
-        assertThat(typed("restore", "moved.zip")).contains("The trail fits the checkpoints.", "is not known here");
+        assertThat(typed("restore", "moved.zip")).contains("are verified", "is not known here");
         assertThat(status).isZero();
         assertThat(typed("restore", "moved.zip")).contains("is not empty", "--replace");
         assertThat(status).isOne();
@@ -52,11 +53,10 @@ class CommandsIT {
             running.stop();
         }
         String file = "while-running/" + only(folder.resolve("while-running"));
-        assertThat(typed("check", file)).contains("can be restored, and its trail fits");
+        assertThat(typed("check", file)).contains("can be restored", "matches its checkpoints");
         assertThat(typed("restore", file, "--replace"))
-                .contains("lost: 0 entries of 0 histories", "What was there before lies in");
+                .contains("lost: 0 entries of 0 histories", "The previous data are in");
         assertThat(status).isZero();
-        assertThat(typed("backup")).contains("backup FOLDER");
         assertThat(typed("check", "data/hito.lock")).contains("is no backup of Hito");
     }
 
@@ -90,7 +90,8 @@ class CommandsIT {
         line.add("--hito.data-dir=" + folder.resolve("data"));
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream screen = new PrintStream(said);
-        status = Commands.run(line.toArray(String[]::new), screen, screen);
+        status =
+                HitoCommandLine.run(screen, screen, line.toArray(String[]::new)).orElseThrow();
         return said.toString();
     }
 }

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.HitoApplication;
+import org.hito.HitoCommandLine;
 import org.hito.identity.PeopleRegister;
 import org.hito.identity.PeopleRegister.NewPerson;
 import org.hito.testing.Answer;
@@ -131,12 +132,14 @@ class ErasedAgainIT {
     private static void typed(TestPostgres.Database database, Path data, String command, Path named) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream screen = new PrintStream(said);
-        int status = Commands.run(
-                Stream.concat(Stream.of(command, named.toString()), named(database, data))
-                        .toArray(String[]::new),
-                screen,
-                screen);
-        assertThat(status).as(said.toString()).isZero();
+        int status = HitoCommandLine.run(
+                        screen,
+                        screen,
+                        Stream.concat(Stream.of(command, named.toString()), named(database, data))
+                                .toArray(String[]::new))
+                .orElseThrow();
+        // 3: restored, with rows that tests have put into the shared database without audit entries
+        assertThat(status).as(said.toString()).isIn(0, 3);
     }
 
     private static Stream<String> named(TestPostgres.Database database, Path data) {
