@@ -67,12 +67,4 @@ public class ReadDocument {
     public StoredBytes stored(UUID document) {
         return StoredBytes.of(jdbc, "document", document);
     }
-
-    /** The same in memory. */
-    public byte[] asItLies(UUID document) {
-        return jdbc.sql("SELECT content FROM document WHERE id = ?")
-                .param(document)
-                .query((row, n) -> row.getBytes(1))
-                .single();
-    }
 }

@@ -121,11 +121,16 @@ class GivenPapers {
                                 Map.of(),
                                 null,
                                 place,
-                                () -> page(it, texts, name, files, Locale.forLanguageTag(language)))),
+                                out -> out.write(page(it, texts, name, files, Locale.forLanguageTag(language))))),
                 Stream.of(new Paper(
-                        sealed, PapersOfProof.SEALED, name, home, item, place, place, () -> texts.text(address)
-                                .orElse("")
-                                .getBytes(UTF_8))));
+                        sealed,
+                        PapersOfProof.SEALED,
+                        name,
+                        home,
+                        item,
+                        place,
+                        place,
+                        out -> out.write(texts.text(address).orElse("").getBytes(UTF_8)))));
     }
 
     /** Somebody may have changed the text so that it is none of its kind any more: what it says now lies beside its page. */

@@ -25,7 +25,7 @@ record Paper(
         Map<String, String> of,
         @Nullable Place sealed,
         @Nullable Place from,
-        @Nullable Supplier<byte[]> content) {
+        ProofZip.@Nullable Content content) {
 
     Paper(
             String path,
@@ -35,7 +35,7 @@ record Paper(
             Map<String, String> of,
             @Nullable Place sealed,
             @Nullable Supplier<byte[]> content) {
-        this(path, kind, name, home, of, sealed, null, content);
+        this(path, kind, name, home, of, sealed, null, content == null ? null : out -> out.write(content.get()));
     }
 
     boolean gone() {

@@ -234,7 +234,7 @@ class PapersOfProof {
                 Map.of("document", id),
                 seals.files.get(id),
                 seals.uses.getOrDefault(id, seals.files.get(id)),
-                () -> read.asItLies(document.id()));
+                out -> read.stored(document.id()).writeTo(out));
     }
 
     private String say(String key, Object... values) {

@@ -10,7 +10,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntConsumer;
-import java.util.function.Supplier;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.Difference;
 import org.hito.audit.HashedEntries;
@@ -78,9 +77,9 @@ class WriteProof {
         }
         int written = 0;
         for (Paper paper : contents.papers()) {
-            Supplier<byte[]> content = paper.content();
+            ProofZip.Content content = paper.content();
             if (content != null) {
-                zip.add(paper.path(), content.get());
+                zip.add(paper.path(), content);
             }
             percent.accept(100 * ++written / (contents.papers().size() + 1));
         }

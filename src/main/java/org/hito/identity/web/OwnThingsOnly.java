@@ -45,7 +45,7 @@ class OwnThingsOnly implements HandlerInterceptor, WebMvcConfigurer {
             return true;
         }
         if (Paths.asked(request).equals(OwnPath.HOME) && HttpMethod.GET.matches(request.getMethod())) {
-            response.sendRedirect(START);
+            response.sendRedirect(request.getContextPath() + START);
             return false;
         }
         throw new NotFound("problem.not-found");

@@ -22,6 +22,7 @@ import org.hito.inbox.StartFormPage.Around.Crumb;
 import org.hito.initiative.InitiativeFrame;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.Ids;
+import org.hito.platform.web.Paths;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.util.MultiValueMap;
@@ -170,7 +171,7 @@ class EncounterForms {
                 null,
                 act.words() + ".do",
                 it.name(),
-                request.getRequestURI().replaceFirst("/fields$", ""),
+                Paths.asked(request).replaceFirst("/fields$", ""),
                 act.branching(),
                 new Crumb("/encounters/" + it.id(), it.name()),
                 null);
