@@ -7,6 +7,7 @@
             "identity",
             "identity :: provider",
             "audit",
+            "audit :: copy",
             "audit :: record",
             "platform"
         })

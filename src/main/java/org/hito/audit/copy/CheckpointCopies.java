@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.hito.audit.CheckpointMade;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,11 +20,15 @@ import org.springframework.stereotype.Component;
  * is put there. A place that cannot be reached gets what it lacks at the next turn.
  */
 @Component
-class CheckpointCopies {
+public class CheckpointCopies {
 
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointCopies.class);
 
     private final List<CopyPlace> places;
+    private final Map<CopyPlace, Failure> failures = new ConcurrentHashMap<>();
+
+    /** @param target a folder, or only the host of an address, whose path may hold a secret */
+    public record Failure(String target, String reason) {}
 
     /** @param places folders, and addresses that begin with http; mail is sent by somebody else who hears of checkpoints */
     CheckpointCopies(@Value("${hito.checkpoints.copies:}") List<String> places) {
@@ -33,13 +39,18 @@ class CheckpointCopies {
                 .toList();
     }
 
+    /** The targets that the latest attempt did not reach. */
+    public List<Failure> failures() {
+        return List.copyOf(failures.values());
+    }
+
     @EventListener
     void on(CheckpointMade made) {
         places.forEach(it -> send(made.files(), it));
     }
 
     /** Oldest first, so that a place which has one has all before it. */
-    private static void send(List<Path> all, CopyPlace place) {
+    private void send(List<Path> all, CopyPlace place) {
         try {
             Deque<Path> missing = new ArrayDeque<>();
             for (Path file : all) {
@@ -51,7 +62,9 @@ class CheckpointCopies {
             for (Path file : missing) {
                 place.put(name(file), Files.readAllBytes(file));
             }
+            failures.remove(place);
         } catch (IOException e) {
+            failures.put(place, new Failure(place.toString(), reason(e)));
             LOG.warn("Checkpoints do not reach {}, and are sent again in an hour: {}", place, reason(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

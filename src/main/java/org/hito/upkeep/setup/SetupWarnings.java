@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.hito.audit.copy.CheckpointCopies;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
@@ -28,6 +29,7 @@ public class SetupWarnings implements AwaitedActs {
 
     private final UnknownSettings unknown;
     private final DataSafety safety;
+    private final CheckpointCopies copies;
     private final RoleRuleProblems rules;
     private final People people;
     private final Phrases phrases;
@@ -36,12 +38,14 @@ public class SetupWarnings implements AwaitedActs {
     SetupWarnings(
             UnknownSettings unknown,
             DataSafety safety,
+            CheckpointCopies copies,
             RoleRuleProblems rules,
             People people,
             Phrases phrases,
             MessageSource messages) {
         this.unknown = unknown;
         this.safety = safety;
+        this.copies = copies;
         this.rules = rules;
         this.people = people;
         this.phrases = phrases;
@@ -94,11 +98,13 @@ public class SetupWarnings implements AwaitedActs {
                 .forEach(it ->
                         all.add(new Warning("unknown-setting", Map.of("setting", it.name(), "nearest", it.nearest()))));
         all.addAll(safety.warnings());
+        for (CheckpointCopies.Failure it : copies.failures()) {
+            all.add(new Warning("checkpoint-copy-failed", Map.of("target", it.target(), "reason", it.reason())));
+        }
         rules.withoutSingleTenant().forEach(it -> all.add(new Warning("no-single-tenant", Map.of("provider", it))));
         rules.groupOverages()
                 .forEach(it -> all.add(new Warning(
-                        "group-overage",
-                        Map.of("provider", it.provider(), "people", String.join(", ", it.people())))));
+                        "group-overage", Map.of("provider", it.provider(), "people", String.join(", ", it.people())))));
         return all;
     }
 }

@@ -49,6 +49,19 @@ class CheckpointCopiesTest {
     }
 
     @Test
+    void aFailingTargetIsReportedUntilACopyArrives() throws IOException {
+        Path blocked = Files.writeString(elsewhere.resolve("copies"), "a file instead of a folder");
+        CheckpointCopies copies = new CheckpointCopies(List.of(blocked.toString()));
+
+        send(copies);
+        assertThat(copies.failures()).map(CheckpointCopies.Failure::target).containsExactly(blocked.toString());
+
+        Files.delete(blocked);
+        send(copies);
+        assertThat(copies.failures()).isEmpty();
+    }
+
+    @Test
     void whatWasChangedHereDoesNotReplaceTheCopy() throws IOException {
         CheckpointCopies copies = new CheckpointCopies(List.of(elsewhere.toString()));
         send(copies);
