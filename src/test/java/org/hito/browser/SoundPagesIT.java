@@ -264,7 +264,7 @@ class SoundPagesIT {
         see(pages, "chair", "/me/notifications", "/mails");
         String mail = "/mails/" + id("SELECT id::text FROM notification_mail ORDER BY at DESC LIMIT 1");
         see(pages, "chair", "/mails?to=all", mail, mail + "/html");
-        see(pages, "admin", "/mail-queue", "/incidents", "/me/accounts", "/newcomers");
+        see(pages, "admin", "/mail-queue", "/incidents", "/setup-warnings", "/me/accounts", "/newcomers");
         see(
                 pages,
                 "auditor",

@@ -187,6 +187,7 @@ class ActsByApiTest {
             entry("/initiatives/{id}/history", "GET /api/initiatives/{id}/history"),
             entry("/initiatives/{id}/history/verification", "GET /api/initiatives/{id}/history/verification"),
             entry("/incidents", "GET /api/incidents"),
+            entry("/setup-warnings", "GET /api/setup-warnings"),
             entry("/mail-queue", "GET /api/mail-queue"),
             entry("/minutes", "GET /api/minutes"),
             entry("/minutes/{id}", "GET /api/minutes/{id}"),

@@ -1,5 +1,6 @@
 package org.hito.upkeep.backup;
 
+import org.hito.platform.startup.UnknownSettingsCheck;
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +30,7 @@ public final class Commands {
     public static Commands with(List<String> arguments) {
         SpringApplication application = new SpringApplication(Settings.class);
         application.setWebApplicationType(WebApplicationType.NONE);
-        application.setInitializers(List.of(new OwnZone()));
+        application.setInitializers(List.of(new OwnZone(), new UnknownSettingsCheck()));
         application.setRegisterShutdownHook(false);
         try (var context = application.run(arguments.toArray(String[]::new))) {
             return new Commands(context.getEnvironment());
