@@ -1,6 +1,5 @@
 package org.hito.upkeep.backup;
 
-import org.hito.platform.startup.UnknownSettingsCheck;
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,6 +9,7 @@ import org.hito.platform.backup.BackupPlace;
 import org.hito.platform.backup.TakeBackup;
 import org.hito.platform.database.DatabaseOfSettings;
 import org.hito.platform.startup.OwnZone;
+import org.hito.platform.startup.UnknownSettingsCheck;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.core.env.ConfigurableEnvironment;
