@@ -6,6 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.audit.Stream;
+import org.hito.audit.record.KnownDifferences;
 import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionRegister;
 import org.hito.initiative.InitiativeList;
@@ -40,18 +42,21 @@ public class GatherReport {
     private final LatelyDone lately;
     private final DoneInBrief brief;
     private final ReportProgress progress;
+    private final KnownDifferences differences;
 
     GatherReport(
             Cockpit cockpit,
             DecisionRegister decisions,
             LatelyDone lately,
             DoneInBrief brief,
-            ReportProgress progress) {
+            ReportProgress progress,
+            KnownDifferences differences) {
         this.cockpit = cockpit;
         this.decisions = decisions;
         this.lately = lately;
         this.brief = brief;
         this.progress = progress;
+        this.differences = differences;
     }
 
     /** @param paged whether each initiative has one page for all that is told of it */
@@ -84,8 +89,13 @@ public class GatherReport {
                                     PageOf.all(after -> after == null
                                             ? done.getOrDefault(id, PageOf.empty())
                                             : lately.page(new LatelyDone.Asked(id, null, from, to), after)),
-                                    most));
+                                    most),
+                            isChanged(Stream.initiative(id)));
                 })
                 .toList();
+    }
+
+    private boolean isChanged(Stream history) {
+        return differences.isBroken(history) || differences.current().stream().anyMatch(it -> it.concerns(history));
     }
 }

@@ -112,7 +112,8 @@ public class ReportPaper {
         String late = late(line);
         Part all = new Part(
                 line.initiative().name(),
-                line.initiative().reference() + " · " + words.standing(line) + (late.isEmpty() ? "" : " · " + late),
+                line.initiative().reference() + " · " + words.standing(line) + (late.isEmpty() ? "" : " · " + late)
+                        + (chapter.changed() ? " · " + words.say("integrity.warning.short") : ""),
                 tables,
                 chapter.done().stream()
                         .map(it -> moments.day(it.day()) + ": " + it.sentence())

@@ -108,6 +108,9 @@ public class ReportWorkbook {
                                 calendar.dayOf(it.decidedAt())));
                 chapter.done().forEach(it -> done.row(name, it.day(), it.sentence()));
             }
+            chapters.stream()
+                    .filter(Chapter::changed)
+                    .forEach(it -> all.row(it.line().initiative().name(), words.say("integrity.warning")));
         }
     }
 

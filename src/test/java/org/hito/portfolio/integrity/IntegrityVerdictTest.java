@@ -95,6 +95,7 @@ class IntegrityVerdictTest {
             endpoints.forEach(it -> assertThat(api(chair, it)).as(it).contains(WARNING));
             assertThat(api(chair, csv)).contains("Advertencia");
             assertThat(printed(chair, pdf)).contains("Advertencia", "Puede haberse");
+            assertThat(printed(stage.director(), "/api/portfolio/report")).contains("Puede haberse");
             assertThat(page(chair, "/decisions?" + ofInitiative)).contains("Puede haberse cambiado");
         } finally {
             changeBallots(round, "APPROVE");
@@ -104,6 +105,7 @@ class IntegrityVerdictTest {
         assertThat(page(auditor, initiative + "/history/verification")).contains("está íntegra");
         endpoints.forEach(it -> assertThat(api(chair, it)).as(it).doesNotContain(WARNING));
         assertThat(printed(chair, pdf)).doesNotContain("Advertencia");
+        assertThat(printed(stage.director(), "/api/portfolio/report")).doesNotContain("Puede haberse");
     }
 
     @ParameterizedTest
