@@ -83,7 +83,6 @@ class HistorySight {
             "marked",
             "chosen",
             "objection");
-    private static final Set<String> PRICE = Set.of("price", "currency", "payBy");
 
     private static final Set<String> REPEATED = Set.of("values");
     private static final Set<String> SECRET_VOTES = Set.of("secretVotes", "secretGrounds");
@@ -150,7 +149,7 @@ class HistorySight {
             return switch (ReadRules.of(entry)) {
                 case AUDITORS, FORM -> ReadRules.withheld(entry);
                 case TEAM -> sight == Sight.TEAM ? entry : ReadRules.withheld(entry);
-                case DELIVERY -> sight == Sight.TEAM ? entry : without(entry, data, PRICE);
+                case DELIVERY -> sight == Sight.TEAM || data.get("price") == null ? entry : ReadRules.withheld(entry);
                 case BALLOT -> ballotIsHidden(entry, data) ? without(entry, data, BALLOT) : entry;
                 case UNLESS_RECUSED -> isRecused(data) ? ReadRules.withheld(entry) : withoutDrafts(entry, data);
                 case READERS -> withoutDrafts(entry, data);

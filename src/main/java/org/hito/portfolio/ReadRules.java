@@ -20,7 +20,7 @@ final class ReadRules {
         BALLOT,
         /** Like READERS, but hidden from members who are recused from the item. */
         UNLESS_RECUSED,
-        /** Like READERS, but only the team and auditors see what the firm has to pay. */
+        /** Like TEAM if the firm has to pay for the delivery, and like READERS otherwise. */
         DELIVERY,
         /** The rule of the process in which the form was submitted. */
         FORM,

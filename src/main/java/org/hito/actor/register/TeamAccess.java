@@ -3,10 +3,8 @@ package org.hito.actor.register;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.hito.form.FormOption;
 import org.hito.identity.People;
 import org.hito.identity.Role;
@@ -78,14 +76,11 @@ public class TeamAccess {
         }
     }
 
-    /** Those of the initiatives whose confidential records the acting person may read, as a team member or an auditor. */
-    public Set<UUID> confidentialIn(Set<UUID> ids) {
-        if (ids.isEmpty() || people.current().has(Role.AUDITOR)) {
-            return ids;
-        }
-        return team.membershipsOf(people.current().id(), ids).stream()
-                .map(Team.Member::initiative)
-                .collect(Collectors.toSet());
+    /** Whether the acting person may read the confidential records of an initiative, as a team member or an auditor. */
+    public boolean readsConfidential(UUID initiative) {
+        return people.current().has(Role.AUDITOR)
+                || !team.membershipsOf(people.current().id(), List.of(initiative))
+                        .isEmpty();
     }
 
     /**

@@ -52,7 +52,7 @@ public class ChargeList implements ServiceIncome {
 
     private Charge known(UUID id) {
         Charge charge = table.find(id).orElseThrow(() -> new NotFound(NOT_FOUND));
-        if (access.confidentialIn(Set.of(charge.initiative())).isEmpty()) {
+        if (!access.readsConfidential(charge.initiative())) {
             throw new NotFound(NOT_FOUND);
         }
         return charge;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.Team;
 import org.hito.platform.Cursor;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,11 @@ class DeliveryTable {
             JOIN initiative i ON i.id = s.initiative
             JOIN organisation o ON o.id = d.organisation
             """;
+
+    /** A delivery with a price is for the team and auditors: with the totals, it would show what that firm owes. */
+    private static final String READABLE =
+            " AND (d.price_amount IS NULL OR :audit OR EXISTS (SELECT 1 FROM %s mine WHERE mine.initiative = i.id AND mine.person = :person))"
+                    .formatted(Team.TODAY);
 
     /** What is looked for; nulls leave a side open. */
     record Filter(@Nullable UUID initiative, @Nullable UUID service, @Nullable UUID firm, @Nullable ServiceLine line) {}
@@ -80,7 +86,7 @@ class DeliveryTable {
 
     /** Of initiatives that the acting person sees, the newest first, a page and one row more. */
     List<ServiceDelivery> page(Filter filter, @Nullable Cursor before, int rows) {
-        var query = access.bind(jdbc.sql(SELECT + " WHERE " + InitiativeAccess.SEEN
+        var query = access.bind(jdbc.sql(SELECT + " WHERE " + InitiativeAccess.SEEN + READABLE
                         + (filter.initiative() == null ? "" : " AND i.id = :initiative")
                         + (filter.service() == null ? "" : " AND d.service = :service")
                         + (filter.firm() == null ? "" : " AND d.organisation = :firm")

@@ -30,25 +30,4 @@ public record ServiceDelivery(
         @Nullable UUID override,
         UUID recordedBy,
         Instant recordedAt,
-        @Nullable Price price) {
-
-    ServiceDelivery withoutPrice() {
-        return new ServiceDelivery(
-                id,
-                service,
-                serviceName,
-                initiative,
-                initiativeName,
-                organisation,
-                firm,
-                line,
-                free,
-                day,
-                notes,
-                evidence,
-                override,
-                recordedBy,
-                recordedAt,
-                null);
-    }
-}
+        @Nullable Price price) {}

@@ -3,9 +3,7 @@ package org.hito.actor.service;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.hito.actor.register.TeamAccess;
 import org.hito.initiative.InitiativeList;
 import org.hito.platform.Cursor;
@@ -75,18 +73,7 @@ public class Services {
                 new DeliveryTable.Filter(filter.initiative(), filter.service(), filter.firm(), filter.line()),
                 Cursor.parse(after, 2),
                 limit + 1);
-        return PageOf.cut(readable(rows), limit, it -> Cursor.of(it.recordedAt(), it.id()));
-    }
-
-    /** Only the team and auditors see what a firm has to pay. */
-    private List<ServiceDelivery> readable(List<ServiceDelivery> rows) {
-        Set<UUID> priced = access.confidentialIn(rows.stream()
-                .filter(it -> it.price() != null)
-                .map(ServiceDelivery::initiative)
-                .collect(Collectors.toSet()));
-        return rows.stream()
-                .map(it -> priced.contains(it.initiative()) ? it : it.withoutPrice())
-                .toList();
+        return PageOf.cut(rows, limit, it -> Cursor.of(it.recordedAt(), it.id()));
     }
 
     /** The newest first. */
@@ -112,7 +99,10 @@ public class Services {
     private ServiceDelivery given(UUID id) {
         ServiceDelivery delivery = deliveries.find(id).orElseThrow(() -> new NotFound(DELIVERY));
         access.mustSee(delivery.initiative(), DELIVERY);
-        return readable(List.of(delivery)).get(0);
+        if (delivery.price() != null && !access.readsConfidential(delivery.initiative())) {
+            throw new NotFound(DELIVERY);
+        }
+        return delivery;
     }
 
     public ServiceOverride override(UUID id) {

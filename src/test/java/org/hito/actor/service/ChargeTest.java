@@ -232,28 +232,29 @@ class ChargeTest {
 
     @Test
     void councilsAndAdvisersSeeTotalsButNotWhoOwesWhat() {
+        String free = delivered("FREE", "");
         String charge = delivered("CHARGED", "");
         String receipt = scene.upload(stage);
         send(200, payments(charge), payment("400", receipt));
         scene.workUntilNothingWaits(stage);
         String initiative = "/api/initiatives/" + stage.initiative();
 
-        assertThat(send(200, get("/api/service-deliveries/" + charge), null)).contains("payBy");
+        assertThat(send(200, get("/api/service-deliveries"), null)).contains(charge, free);
         for (UUID outsider : List.of(scene.chair(stage), scene.adviser(stage))) {
             assertThat(by(200, outsider, get("/api/charges"), null)).doesNotContain(charge);
             by(404, outsider, get("/api/charges/" + charge), null);
             by(404, outsider, get("/api/documents/" + receipt), null);
-            for (String deliveries : List.of("/api/service-deliveries", "/api/service-deliveries/" + charge)) {
-                assertThat(by(200, outsider, get(deliveries), null))
-                        .contains(charge)
-                        .doesNotContain("payBy");
-            }
+            by(404, outsider, get("/api/service-deliveries/" + charge), null);
+            assertThat(by(200, outsider, get("/api/service-deliveries"), null))
+                    .contains(free)
+                    .doesNotContain(charge);
             assertThat(number(by(200, outsider, get(initiative + "/funding"), null), "$.services[0].overdue"))
                     .isEqualByComparingTo("600");
         }
         assertThat(by(200, scene.chair(stage), get(initiative + "/history?limit=200"), null))
                 .contains("actor.service-paid", "initiative.milestone-submitted")
-                .doesNotContain("payBy", "\"payment\"", "\"document\":\"" + receipt);
+                .contains(free)
+                .doesNotContain(charge, "\"payment\"", "\"document\":\"" + receipt);
     }
 
     @Test
