@@ -92,7 +92,7 @@ management:
         readiness:
           include: readinessState,db,engine
 
-# The rest of the engine's settings is code: org.hito.engine.EngineSettings
+# The rest of the engine's settings is code: org.hito.workflow.engine.EngineSettings
 camunda:
   bpm:
     auto-deployment-enabled: false

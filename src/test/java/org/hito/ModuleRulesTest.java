@@ -24,7 +24,7 @@ class ModuleRulesTest {
     void typesOfTheEngineStayInTheirPackages() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("org.hito.engine..", "org.hito.inbox..", "..process..")
+                .resideOutsideOfPackages("org.hito.workflow.engine..", "org.hito.workflow.task..", "..process..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.camunda.bpm..")

@@ -1,9 +1,9 @@
 package org.hito.demo;
 
 import java.util.UUID;
-import org.hito.business.anchor.NameAnchor;
+import org.hito.firms.anchor.NameAnchor;
 import org.hito.form.FormOption;
-import org.hito.inbox.TaskForms;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;

@@ -1,9 +1,9 @@
 package org.hito.demo;
 
 import java.util.UUID;
-import org.hito.business.commitment.CheckCommitments;
-import org.hito.business.commitment.Commitments;
-import org.hito.business.commitment.FollowedCommitment;
+import org.hito.firms.commitment.CheckCommitments;
+import org.hito.firms.commitment.Commitments;
+import org.hito.firms.commitment.FollowedCommitment;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;

@@ -1,15 +1,15 @@
 package org.hito.demo;
 
 import java.util.UUID;
-import org.hito.business.network.FirmNetwork;
-import org.hito.business.network.FirmNetworks;
-import org.hito.business.network.FoundNetwork;
-import org.hito.business.network.JoinNetwork;
-import org.hito.business.network.LeaveNetwork;
-import org.hito.business.network.RecordNetworkEvent;
 import org.hito.demo.Story.StockAct;
+import org.hito.firms.network.FirmNetwork;
+import org.hito.firms.network.FirmNetworks;
+import org.hito.firms.network.FoundNetwork;
+import org.hito.firms.network.JoinNetwork;
+import org.hito.firms.network.LeaveNetwork;
+import org.hito.firms.network.RecordNetworkEvent;
 import org.hito.form.FormOption;
-import org.hito.inbox.TaskForms;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ArrayNode;

@@ -7,7 +7,7 @@ import org.hito.council.round.CastBallot;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.demo.Story.Cast;
-import org.hito.inbox.InboxTasks;
+import org.hito.workflow.task.InboxTasks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;

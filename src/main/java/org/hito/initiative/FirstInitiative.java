@@ -1,6 +1,6 @@
 package org.hito.initiative;
 
-import org.hito.community.FirstStep;
+import org.hito.identity.community.FirstStep;
 import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

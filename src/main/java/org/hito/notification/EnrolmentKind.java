@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.actor.enrolment.EnrolmentDecided;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
+import org.hito.organisation.enrolment.EnrolmentDecided;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 

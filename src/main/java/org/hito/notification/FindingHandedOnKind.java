@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.finding.FindingHandedOn;
+import org.hito.assurance.finding.FindingHandedOn;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.springframework.context.event.EventListener;

@@ -2,10 +2,10 @@ package org.hito.notification;
 
 import java.time.Clock;
 import java.time.Instant;
-import org.hito.keeping.CaseHolds;
-import org.hito.keeping.Departures;
-import org.hito.keeping.MailsKept;
-import org.hito.keeping.StoredKind;
+import org.hito.admin.retention.CaseHolds;
+import org.hito.admin.retention.Departures;
+import org.hito.admin.retention.MailsKept;
+import org.hito.admin.retention.StoredKind;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 

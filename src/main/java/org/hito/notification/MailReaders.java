@@ -3,10 +3,10 @@ package org.hito.notification;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.actor.contact.ContactPerson;
-import org.hito.actor.contact.ReachableContacts;
 import org.hito.identity.Addressee;
 import org.hito.identity.People;
+import org.hito.organisation.contact.ContactPerson;
+import org.hito.organisation.contact.ReachableContacts;
 import org.springframework.stereotype.Component;
 
 /** Who reads a mail, asked when it leaves: whoever has taken a consent back by then gets nothing any more. */

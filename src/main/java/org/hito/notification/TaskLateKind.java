@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.inbox.LateTasks;
-import org.hito.inbox.LateTasks.Late;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
 import org.hito.platform.web.Moments;
+import org.hito.workflow.task.LateTasks;
+import org.hito.workflow.task.LateTasks.Late;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 

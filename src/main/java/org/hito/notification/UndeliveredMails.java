@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.inbox.AwaitedAct;
-import org.hito.inbox.AwaitedActs;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
 import org.springframework.stereotype.Component;
 
 /** Warns administrators on their start page about mails that were refused and mails that keep failing. */

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.hito.audit.SpoiledRecords.Compared;
 import org.hito.audit.record.SummaryCheck;
-import org.hito.portfolio.DifferenceWords;
+import org.hito.dashboard.DifferenceWords;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;

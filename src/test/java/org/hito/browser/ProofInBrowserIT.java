@@ -8,9 +8,9 @@ import com.microsoft.playwright.assertions.LocatorAssertions.ContainsTextOptions
 import com.microsoft.playwright.assertions.LocatorAssertions.IsVisibleOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.hito.assurance.proof.UnpackedProof;
 import org.hito.browser.Visitor.Screen;
 import org.hito.platform.Sha256;
-import org.hito.proof.UnpackedProof;
 import org.hito.testing.As;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

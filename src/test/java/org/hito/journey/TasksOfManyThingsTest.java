@@ -5,9 +5,9 @@ import static org.hito.journey.Player.EVERYBODY;
 
 import java.util.List;
 import java.util.Map;
-import org.hito.inbox.WhatFollows;
 import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
+import org.hito.workflow.task.WhatFollows;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;

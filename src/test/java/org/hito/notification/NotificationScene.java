@@ -14,11 +14,11 @@ import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Vote;
-import org.hito.engine.Processes;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.initiative.Registration;
 import org.hito.testing.Community;
+import org.hito.workflow.engine.Processes;
 import org.springframework.boot.test.context.TestComponent;
 import org.springframework.jdbc.core.simple.JdbcClient;
 

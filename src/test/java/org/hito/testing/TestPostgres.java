@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.flywaydb.core.Flyway;
-import org.hito.engine.EngineTables;
-import org.hito.engine.MomentsInUtc;
 import org.hito.platform.database.TestServer;
+import org.hito.workflow.engine.EngineTables;
+import org.hito.workflow.engine.MomentsInUtc;
 import org.springframework.boot.SpringApplication;
 
 /**

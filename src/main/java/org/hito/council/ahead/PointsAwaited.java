@@ -9,8 +9,8 @@ import org.hito.council.session.SessionAccess;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.inbox.AwaitedAct;
-import org.hito.inbox.AwaitedActs;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

@@ -3,14 +3,14 @@ package org.hito.council.ahead;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.hito.council.agenda.Proposals;
-import org.hito.council.agenda.ProposeForAgenda;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
+import org.hito.council.session.Proposals;
+import org.hito.council.session.ProposeForAgenda;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionStatus;
-import org.hito.inbox.AwaitedAct;
-import org.hito.inbox.AwaitedActs;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
 import org.springframework.stereotype.Component;
 
 /** What is proposed for an agenda waits for whoever convenes the body: on the session that is called already, or on the next one. */

@@ -2,8 +2,8 @@ package org.hito.council.ahead;
 
 import java.util.List;
 import java.util.Optional;
-import org.hito.inbox.TaskAside;
-import org.hito.inbox.TaskFacts;
+import org.hito.workflow.task.TaskAside;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
 /** The tasks of a session are done on its page, where everything else of it is. */

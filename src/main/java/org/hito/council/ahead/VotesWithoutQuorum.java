@@ -11,9 +11,9 @@ import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStandings;
 import org.hito.council.round.VotesLeft;
-import org.hito.inbox.AwaitedAct;
-import org.hito.inbox.AwaitedActs;
 import org.hito.platform.CurrentActor;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

@@ -1,7 +1,7 @@
 package org.hito.council.body;
 
 import java.util.Optional;
-import org.hito.community.FirstStep;
+import org.hito.identity.community.FirstStep;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;

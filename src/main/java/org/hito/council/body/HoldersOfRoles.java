@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.hito.inbox.GroupsOfPerson;
 import org.hito.initiative.Team;
+import org.hito.workflow.task.GroupsOfPerson;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 

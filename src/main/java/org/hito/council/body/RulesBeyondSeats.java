@@ -5,8 +5,8 @@ import java.util.Map;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.inbox.AwaitedAct;
-import org.hito.inbox.AwaitedActs;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
 import org.springframework.stereotype.Component;
 
 /** Bodies whose seats no longer reach their rule wait for whoever chairs them and for the administrator. */

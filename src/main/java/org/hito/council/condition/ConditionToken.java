@@ -4,9 +4,9 @@ import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.engine.Processes;
-import org.hito.inbox.InboxTasks;
 import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.engine.Processes;
+import org.hito.workflow.task.InboxTasks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

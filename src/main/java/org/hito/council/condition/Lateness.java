@@ -2,7 +2,7 @@ package org.hito.council.condition;
 
 import java.util.List;
 import java.util.Map;
-import org.hito.inbox.Notices;
+import org.hito.workflow.task.Notices;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 

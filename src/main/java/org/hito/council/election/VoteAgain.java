@@ -3,15 +3,15 @@ package org.hito.council.election;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.hito.council.body.Bodies;
-import org.hito.council.choice.Choice;
-import org.hito.council.choice.ChoiceCount;
-import org.hito.council.choice.ChoicePolicy.Result;
 import org.hito.council.item.Item;
 import org.hito.council.item.Question;
 import org.hito.council.round.OpenItem;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.round.RoundList;
+import org.hito.council.rule.Choice;
+import org.hito.council.rule.ChoiceCount;
+import org.hito.council.rule.ChoicePolicy.Result;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 

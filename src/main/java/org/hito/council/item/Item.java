@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.body.KnownFirms;
-import org.hito.council.choice.Choice;
+import org.hito.council.rule.Choice;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package org.hito.council.item;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.choice.Choice;
+import org.hito.council.rule.Choice;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 

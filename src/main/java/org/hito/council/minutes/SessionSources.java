@@ -7,8 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.council.agenda.Guest;
-import org.hito.council.agenda.OwnWords;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.PhonedVotes.PhonedVote;
@@ -16,6 +14,8 @@ import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Reason;
 import org.hito.council.session.AgendaPoint;
+import org.hito.council.session.Guest;
+import org.hito.council.session.OwnWords;
 import org.hito.council.session.Session;
 import org.jspecify.annotations.Nullable;
 

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.Round;
-import org.hito.inbox.AwaitedAct;
-import org.hito.inbox.AwaitedActs;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
 import org.springframework.stereotype.Component;
 
 /** Votes in writing whose minutes the acting person can have written; after some weeks nobody is reminded of them any more. */

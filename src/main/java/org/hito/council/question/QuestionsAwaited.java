@@ -3,9 +3,9 @@ package org.hito.council.question;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.inbox.AwaitedAct;
-import org.hito.inbox.AwaitedActs;
 import org.hito.platform.CurrentActor;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

@@ -7,7 +7,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.council.body.Position;
 import org.hito.council.body.Sector;
-import org.hito.council.choice.ChoicePolicy;
+import org.hito.council.rule.ChoicePolicy;
 import org.hito.council.rule.SeatStanding;
 import org.hito.council.rule.Vote;
 import org.jspecify.annotations.Nullable;

@@ -7,10 +7,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.engine.Processes;
-import org.hito.inbox.InboxTasks;
-import org.hito.inbox.TaskRow;
 import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.engine.Processes;
+import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.council.item.Item;
 import org.hito.council.round.CastBallot.Said;
-import org.hito.council.seal.SealedVotes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;

@@ -2,8 +2,6 @@ package org.hito.council.session;
 
 import java.util.Set;
 import java.util.UUID;
-import org.hito.council.agenda.Attendants;
-import org.hito.council.agenda.Guest;
 import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;

@@ -2,8 +2,6 @@ package org.hito.council.session;
 
 import java.util.Set;
 import java.util.UUID;
-import org.hito.council.agenda.AgendaPaper;
-import org.hito.council.agenda.AgendaPapers;
 import org.hito.council.item.Paper;
 import org.hito.council.round.AgendaItems;
 import org.hito.council.round.RoundAccess;

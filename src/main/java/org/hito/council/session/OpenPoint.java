@@ -3,7 +3,6 @@ package org.hito.council.session;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.council.agenda.LastMinutes;
 import org.hito.council.round.Round;
 import org.hito.council.round.SessionRounds;
 import org.hito.council.rule.Tally;

@@ -1,8 +1,6 @@
 package org.hito.council.session;
 
 import java.util.UUID;
-import org.hito.council.agenda.Apology;
-import org.hito.council.agenda.Attendants;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Seat;
 import org.hito.platform.Leave;

@@ -3,8 +3,8 @@ package org.hito.council.session;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.engine.Processes;
-import org.hito.inbox.InboxTasks;
+import org.hito.workflow.engine.Processes;
+import org.hito.workflow.task.InboxTasks;
 import org.springframework.stereotype.Component;
 
 /** Moves the token of {@code council-session} after the session has changed. */

@@ -3,7 +3,7 @@ package org.hito.council.session;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.inbox.Notices;
+import org.hito.workflow.task.Notices;
 
 /** What the members of a body find in their inboxes about its sessions. */
 final class SessionTold {

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.hito.actor.funding.ContributionSource;
-import org.hito.actor.funding.ContributionStatus;
-import org.hito.actor.register.ActorKind;
-import org.hito.actor.register.ChainLink;
-import org.hito.actor.register.CommitmentKind;
-import org.hito.actor.register.FirmSize;
 import org.hito.initiative.Phase;
+import org.hito.organisation.funding.ContributionSource;
+import org.hito.organisation.funding.ContributionStatus;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.ChainLink;
+import org.hito.organisation.register.CommitmentKind;
+import org.hito.organisation.register.FirmSize;
 import org.jspecify.annotations.Nullable;
 
 /** What bringing in an initiative asks for: what registering one does, what lies behind it, and what it has. */

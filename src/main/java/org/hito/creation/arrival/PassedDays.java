@@ -7,8 +7,8 @@ import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
 import org.hito.form.FieldError;
-import org.hito.inbox.Answers;
 import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.task.Answers;
 import org.springframework.stereotype.Component;
 
 /** Days on which something was decided before an initiative came here. */

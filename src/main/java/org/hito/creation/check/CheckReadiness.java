@@ -1,11 +1,11 @@
 package org.hito.creation.check;
 
 import java.util.UUID;
-import org.hito.actor.register.ActorRegister;
-import org.hito.engine.Decisions;
-import org.hito.inbox.FormEntries;
-import org.hito.inbox.FormEntry;
 import org.hito.initiative.Phase;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.workflow.engine.Decisions;
+import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.FormEntry;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;

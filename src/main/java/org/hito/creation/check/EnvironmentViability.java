@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.hito.council.rule.Reason;
-import org.hito.engine.Decisions;
-import org.hito.engine.Decisions.Evaluation;
+import org.hito.workflow.engine.Decisions;
+import org.hito.workflow.engine.Decisions.Evaluation;
 import tools.jackson.databind.JsonNode;
 
 /** Four conditions that favour an initiative (Q11), rated by its team and weighed by a decision table. */

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.StreamSupport;
-import org.hito.actor.register.ActorKind;
-import org.hito.actor.register.ActorKindsPolicy;
-import org.hito.actor.register.KindGroup;
-import org.hito.actor.register.RegisteredActor;
-import org.hito.engine.Decisions.Evaluation;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.ActorKindsPolicy;
+import org.hito.organisation.register.KindGroup;
+import org.hito.organisation.register.RegisteredActor;
+import org.hito.workflow.engine.Decisions.Evaluation;
 import tools.jackson.databind.JsonNode;
 
 /** The four readiness points of Q12 and the four factors of Q2, counted from the dossier and weighed by a decision table. */

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.hito.actor.register.ClusterActor;
+import org.hito.organisation.register.ClusterActor;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 

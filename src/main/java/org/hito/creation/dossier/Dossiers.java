@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.creation.phase.PhaseModels;
-import org.hito.inbox.FormEntries;
-import org.hito.inbox.FormEntry;
 import org.hito.initiative.Phase;
+import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.FormEntry;
 import org.springframework.stereotype.Component;
 
 /** What has been entered in each phase: of every form the newest version counts, the earlier ones are kept. */

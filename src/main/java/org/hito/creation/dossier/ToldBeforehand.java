@@ -1,7 +1,7 @@
 package org.hito.creation.dossier;
 
 import java.util.List;
-import org.hito.inbox.correction.AnswersCorrected;
+import org.hito.workflow.correction.AnswersCorrected;
 
 /** What a correction changes beyond the answers and nobody can take back: whoever corrects reads it before it is done. */
 public interface ToldBeforehand {

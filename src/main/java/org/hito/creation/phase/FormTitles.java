@@ -1,9 +1,9 @@
 package org.hito.creation.phase;
 
-import org.hito.engine.DeployedForms;
 import org.hito.form.FormSchema;
-import org.hito.inbox.FormEntry;
-import org.hito.inbox.FormTextSource;
+import org.hito.workflow.engine.DeployedForms;
+import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.FormTextSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 

@@ -4,11 +4,11 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import org.hito.council.round.RoundsOfInitiative;
-import org.hito.engine.Processes;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
+import org.hito.workflow.engine.Processes;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 

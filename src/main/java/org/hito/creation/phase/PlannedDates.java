@@ -3,11 +3,11 @@ package org.hito.creation.phase;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.UUID;
-import org.hito.engine.Processes;
-import org.hito.inbox.InboxTasks;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.engine.Processes;
+import org.hito.workflow.task.InboxTasks;
 import org.springframework.stereotype.Component;
 
 /** When the phases should be done, and the reminders that hang on it. */

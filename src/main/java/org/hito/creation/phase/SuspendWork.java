@@ -1,8 +1,8 @@
 package org.hito.creation.phase;
 
 import java.util.UUID;
-import org.hito.engine.Processes;
-import org.hito.inbox.InboxTasks;
+import org.hito.workflow.engine.Processes;
+import org.hito.workflow.task.InboxTasks;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;

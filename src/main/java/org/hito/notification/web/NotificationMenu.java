@@ -1,9 +1,9 @@
 package org.hito.notification.web;
 
 import java.util.Set;
-import org.hito.community.FirstStep;
 import org.hito.identity.DemoProfile;
 import org.hito.identity.Role;
+import org.hito.identity.community.FirstStep;
 import org.hito.platform.MenuEntry;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;

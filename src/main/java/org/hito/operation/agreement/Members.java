@@ -5,14 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.actor.contact.ContactsWithAccount;
-import org.hito.actor.register.ActorRegister;
-import org.hito.actor.register.Organisations;
-import org.hito.actor.register.RegisteredActor;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Seat;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
+import org.hito.organisation.contact.ContactsWithAccount;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.Organisations;
+import org.hito.organisation.register.RegisteredActor;
 import org.springframework.stereotype.Component;
 
 /** Organisations that take part in an initiative, and who speaks for them: their adviser, and their contacts with an account. */

@@ -2,8 +2,8 @@ package org.hito.operation.agreement;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.inbox.Notices;
 import org.hito.initiative.Initiatives;
+import org.hito.workflow.task.Notices;
 import org.springframework.stereotype.Component;
 
 /** Tells everybody who may sign for a member, on the start page, that there is a text to sign; what was told of one before goes. */

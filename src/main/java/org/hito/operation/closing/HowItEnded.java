@@ -1,11 +1,11 @@
 package org.hito.operation.closing;
 
 import java.util.Optional;
-import org.hito.inbox.FormEntries;
 import org.hito.initiative.EndTold;
 import org.hito.initiative.Initiative;
 import org.hito.operation.year.Years;
 import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.task.FormEntries;
 import org.springframework.stereotype.Component;
 
 /** What the director wrote when the initiative was closed; its last year says what became of each thing. */

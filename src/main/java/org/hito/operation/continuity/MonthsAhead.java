@@ -1,6 +1,6 @@
 package org.hito.operation.continuity;
 
-import org.hito.community.NumberSetting;
+import org.hito.identity.community.NumberSetting;
 import org.hito.platform.CommunityProfile;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.annotation.Order;

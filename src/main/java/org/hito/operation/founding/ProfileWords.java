@@ -2,10 +2,10 @@ package org.hito.operation.founding;
 
 import java.util.List;
 import java.util.Locale;
-import org.hito.engine.DeployedForms;
-import org.hito.engine.DeployedForms.DeployedForm;
 import org.hito.form.FormOption;
-import org.hito.inbox.FormTextSource;
+import org.hito.workflow.engine.DeployedForms;
+import org.hito.workflow.engine.DeployedForms.DeployedForm;
+import org.hito.workflow.task.FormTextSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 

@@ -1,13 +1,13 @@
 package org.hito.operation.founding;
 
 import java.util.UUID;
-import org.hito.actor.register.TeamAccess;
-import org.hito.inbox.InboxTasks;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;
+import org.hito.workflow.task.InboxTasks;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 

@@ -2,12 +2,12 @@ package org.hito.operation.representation;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.actor.register.TeamAccess;
 import org.hito.initiative.BesideOverview;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.OpenAtEnd;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.past.Past;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

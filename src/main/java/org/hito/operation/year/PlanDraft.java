@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.inbox.FormEntries;
 import org.hito.initiative.Initiatives;
 import org.hito.operation.plan.LeftOver;
 import org.hito.operation.plan.StrategicAxis;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.WorkingDays;
+import org.hito.workflow.task.FormEntries;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 

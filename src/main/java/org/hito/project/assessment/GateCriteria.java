@@ -2,9 +2,9 @@ package org.hito.project.assessment;
 
 import java.util.List;
 import java.util.Map;
-import org.hito.engine.Decisions;
-import org.hito.engine.Decisions.Evaluation;
 import org.hito.project.register.Gate;
+import org.hito.workflow.engine.Decisions;
+import org.hito.workflow.engine.Decisions.Evaluation;
 
 /** The weights of what is valued at a gate, as the decision table of the region has them, and the score that they make. */
 public final class GateCriteria {

@@ -3,7 +3,7 @@ package org.hito.project.assessment;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.hito.engine.Decisions.Evaluation;
+import org.hito.workflow.engine.Decisions.Evaluation;
 
 /** What the direction of an initiative does and does not do (Q30), asked by facts and flagged by a decision table. */
 public final class ScopeOfDirection {

@@ -2,12 +2,12 @@ package org.hito.project.money;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.hito.actor.register.ActorKind;
 import org.hito.council.body.FirmsOfCluster;
 import org.hito.form.FieldError;
-import org.hito.inbox.Answers;
+import org.hito.organisation.register.ActorKind;
 import org.hito.project.money.RecordSpendingForm.Destination;
 import org.hito.project.register.Project;
+import org.hito.workflow.task.Answers;
 import org.springframework.stereotype.Component;
 
 /** The initiative hands no money to firms (Q21): neither as support, nor by paying those whom the project is for. */

@@ -6,8 +6,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.actor.funding.Contribution;
-import org.hito.actor.funding.Movement;
+import org.hito.organisation.funding.Contribution;
+import org.hito.organisation.funding.Movement;
 import org.jspecify.annotations.Nullable;
 
 /**

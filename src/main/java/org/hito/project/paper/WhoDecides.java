@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.inbox.InboxTasks;
 import org.hito.platform.CurrentActor;
 import org.hito.project.register.GateDeciders;
 import org.hito.project.register.MakersOfProject;
 import org.hito.project.register.Making;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectModels;
+import org.hito.workflow.task.InboxTasks;
 import org.springframework.stereotype.Component;
 
 /** Tells who decides at the gates of a project, and whether that is the reader's to do now. */

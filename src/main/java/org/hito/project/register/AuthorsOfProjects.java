@@ -4,8 +4,8 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.council.round.AuthorsOfProject;
-import org.hito.inbox.FormEntries;
-import org.hito.inbox.FormEntry;
+import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.FormEntry;
 import org.springframework.stereotype.Component;
 
 /** Whoever proposed a project, carries it in its group or submitted work for it. */

@@ -2,9 +2,9 @@ package org.hito.project.register;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.hito.community.CommunitySetting;
 import org.hito.identity.People;
 import org.hito.identity.Role;
+import org.hito.identity.community.CommunitySetting;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;

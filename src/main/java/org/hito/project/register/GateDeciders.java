@@ -16,11 +16,11 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
 import org.hito.council.body.Seat;
 import org.hito.identity.PersonView;
-import org.hito.inbox.Notices;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.workflow.task.Notices;
 import org.springframework.stereotype.Component;
 
 /**

@@ -1,10 +1,10 @@
 package org.hito.project.register;
 
 import java.util.Optional;
-import org.hito.community.CommunitySettings;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
+import org.hito.identity.community.CommunitySettings;
 import org.springframework.stereotype.Component;
 
 /** Whether a community wants two people between an idea and its money, and whom it names as the second one. */

@@ -1,7 +1,7 @@
 package org.hito.project.register;
 
 import java.util.List;
-import org.hito.community.CommunitySetting;
+import org.hito.identity.community.CommunitySetting;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;

@@ -1,7 +1,7 @@
 package org.hito.project.register;
 
 import java.math.BigDecimal;
-import org.hito.community.NumberSetting;
+import org.hito.identity.community.NumberSetting;
 import org.hito.platform.CommunityProfile;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.annotation.Order;

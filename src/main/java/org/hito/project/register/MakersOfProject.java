@@ -5,7 +5,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.inbox.FormEntries;
+import org.hito.workflow.task.FormEntries;
 import org.springframework.stereotype.Component;
 
 /** Whose work a project is: whoever proposed it, changed the idea or formulated it, corrections included. */

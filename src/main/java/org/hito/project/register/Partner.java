@@ -1,6 +1,6 @@
 package org.hito.project.register;
 
-import org.hito.actor.register.ActorKind;
+import org.hito.organisation.register.ActorKind;
 import org.springframework.data.relational.core.mapping.Table;
 
 /** Who takes part in a project and does what in it. */

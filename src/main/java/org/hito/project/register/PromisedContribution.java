@@ -1,7 +1,7 @@
 package org.hito.project.register;
 
 import java.math.BigDecimal;
-import org.hito.actor.register.ActorKind;
+import org.hito.organisation.register.ActorKind;
 import org.springframework.data.relational.core.mapping.Table;
 
 /** What somebody gives a project, in pesos worth. */

@@ -5,7 +5,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
-import org.hito.actor.register.KindGroup;
+import org.hito.organisation.register.KindGroup;
 import org.hito.project.register.ProjectKind;
 import org.hito.results.indicator.IndicatorSubject;
 

@@ -7,8 +7,8 @@ import org.hito.council.body.HoldersOfRoles;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.inbox.Notices;
 import org.hito.initiative.Initiatives;
+import org.hito.workflow.task.Notices;
 import org.springframework.stereotype.Component;
 
 /** Who approves what becomes public: the chair of the council that decides for the initiative, or an administrator where there is none. */

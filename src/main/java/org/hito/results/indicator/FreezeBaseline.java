@@ -1,11 +1,11 @@
 package org.hito.results.indicator;
 
 import java.util.UUID;
-import org.hito.actor.register.TeamAccess;
-import org.hito.inbox.StartForms;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Leave;
 import org.hito.platform.StateMoved;
+import org.hito.workflow.task.StartForms;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.node.ObjectNode;

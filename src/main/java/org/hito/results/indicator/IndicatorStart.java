@@ -1,13 +1,13 @@
 package org.hito.results.indicator;
 
 import java.util.UUID;
-import org.hito.actor.register.TeamAccess;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.SentForm;
-import org.hito.inbox.StartForm;
-import org.hito.inbox.StartForms;
-import org.hito.inbox.TaskForms;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.Leave;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.SentForm;
+import org.hito.workflow.task.StartForm;
+import org.hito.workflow.task.StartForms;
+import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.node.ObjectNode;

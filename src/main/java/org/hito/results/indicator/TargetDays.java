@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.hito.form.FieldError;
-import org.hito.inbox.Answers;
+import org.hito.workflow.task.Answers;
 
 /** Targets lie after what they are compared with. */
 public final class TargetDays {

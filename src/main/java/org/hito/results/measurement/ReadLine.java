@@ -2,8 +2,8 @@ package org.hito.results.measurement;
 
 import java.math.BigDecimal;
 import java.util.List;
-import org.hito.actor.register.Organisation;
 import org.hito.form.FieldError;
+import org.hito.organisation.register.Organisation;
 import org.hito.results.indicator.Indicator;
 import org.jspecify.annotations.Nullable;
 

@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.engine.Decisions;
 import org.hito.initiative.LastDays;
 import org.hito.platform.CommunityCalendar;
 import org.hito.results.indicator.Baseline;
@@ -18,6 +17,7 @@ import org.hito.results.indicator.Indicators;
 import org.hito.results.indicator.Series;
 import org.hito.results.measurement.Measurement;
 import org.hito.results.measurement.Measurements;
+import org.hito.workflow.engine.Decisions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

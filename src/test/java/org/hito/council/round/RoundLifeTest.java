@@ -19,7 +19,6 @@ import org.camunda.bpm.engine.ManagementService;
 import org.hito.council.body.ChangeRule;
 import org.hito.council.body.GiveSeat;
 import org.hito.council.body.VacateSeat;
-import org.hito.council.recusal.Recuse;
 import org.hito.council.round.CouncilScene.Before;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Outcome;

@@ -7,7 +7,6 @@ import com.jayway.jsonpath.JsonPath;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.council.recusal.Recuse;
 import org.hito.council.round.CouncilScene.Before;
 import org.hito.council.rule.Vote;
 import org.hito.platform.CommunityCalendar;

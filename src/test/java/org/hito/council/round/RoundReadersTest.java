@@ -9,7 +9,6 @@ import java.util.UUID;
 import org.hito.council.item.FrozenText;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
-import org.hito.council.recusal.Recuse;
 import org.hito.council.round.CouncilScene.Before;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.form.FieldError;
-import org.hito.inbox.FormInvalid;
+import org.hito.form.FormInvalid;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;

@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
-import org.hito.engine.EngineTables;
-import org.hito.engine.MomentsInUtc;
 import org.hito.platform.backup.BackupFile;
 import org.hito.platform.backup.BackupPlace;
 import org.hito.platform.backup.OwnedDatabase;
 import org.hito.platform.startup.StartupRefused;
 import org.hito.testing.TestPostgres;
+import org.hito.workflow.engine.EngineTables;
+import org.hito.workflow.engine.MomentsInUtc;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

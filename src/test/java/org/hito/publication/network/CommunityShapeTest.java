@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
-import org.hito.actor.register.KindGroup;
+import org.hito.organisation.register.KindGroup;
 import org.hito.project.register.ProjectKind;
 import org.hito.publication.open.CommunityTotals;
 import org.hito.publication.open.PublicCommunity;

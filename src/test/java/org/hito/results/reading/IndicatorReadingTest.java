@@ -6,11 +6,11 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import org.hito.engine.DecisionTables;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Direction;
 import org.hito.results.indicator.Series;
 import org.hito.results.indicator.Target;
+import org.hito.workflow.engine.DecisionTables;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

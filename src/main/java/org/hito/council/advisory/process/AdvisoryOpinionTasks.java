@@ -7,8 +7,8 @@ import java.util.UUID;
 import org.hito.council.advisory.Adviser;
 import org.hito.council.advisory.Consultations;
 import org.hito.council.advisory.OpinionRequest;
-import org.hito.inbox.TaskScope;
-import org.hito.inbox.TaskScopes;
+import org.hito.workflow.task.TaskScope;
+import org.hito.workflow.task.TaskScopes;
 import org.springframework.stereotype.Component;
 
 /** Tasks of a consultation belong to its initiative, are due at its date, and each is for one person. */

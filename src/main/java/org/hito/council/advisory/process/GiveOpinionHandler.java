@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.council.advisory.GiveOpinion;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.TaskFacts;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
 /** The opinion of an adviser, by the adviser's own task. */

@@ -11,9 +11,9 @@ import org.hito.council.advisory.Consultations;
 import org.hito.council.advisory.GiveOpinion;
 import org.hito.council.advisory.OpinionRequest;
 import org.hito.council.advisory.OpinionStanding;
-import org.hito.inbox.Act;
-import org.hito.inbox.FormSubmission;
-import org.hito.inbox.SentGrounds;
+import org.hito.workflow.task.Act;
+import org.hito.workflow.task.FormSubmission;
+import org.hito.workflow.task.SentGrounds;
 import org.springframework.stereotype.Component;
 
 /** Acts on a consultation, the same for page and interface. */

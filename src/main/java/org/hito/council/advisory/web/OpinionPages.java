@@ -2,11 +2,11 @@ package org.hito.council.advisory.web;
 
 import java.util.UUID;
 import org.hito.council.item.ItemTitles;
-import org.hito.inbox.ActTold;
-import org.hito.inbox.MyTasks;
-import org.hito.inbox.SentGrounds;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
+import org.hito.workflow.task.ActTold;
+import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.task.SentGrounds;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;

@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.hito.council.condition.ConditionDates;
 import org.hito.council.condition.ConditionList;
-import org.hito.engine.ModelBean;
+import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
 /** When the day of a condition is over; never, where it was over before and the condition is met late. */

@@ -10,9 +10,9 @@ import org.hito.council.body.Position;
 import org.hito.council.condition.ConditionList;
 import org.hito.council.condition.FollowedCondition;
 import org.hito.council.round.RoundList;
-import org.hito.inbox.TaskScope;
-import org.hito.inbox.TaskScopes;
 import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.task.TaskScope;
+import org.hito.workflow.task.TaskScopes;
 import org.springframework.stereotype.Component;
 
 /** A condition is its owner's to meet and for the chair of its body or the secretary of its initiative to verify. */

@@ -15,11 +15,11 @@ import org.hito.council.condition.FollowedCondition;
 import org.hito.council.condition.Standing;
 import org.hito.council.condition.WaiveCondition;
 import org.hito.form.FieldError;
-import org.hito.inbox.Act;
-import org.hito.inbox.FormSubmission;
-import org.hito.inbox.SentAct;
-import org.hito.inbox.SentGrounds;
 import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.task.Act;
+import org.hito.workflow.task.FormSubmission;
+import org.hito.workflow.task.SentAct;
+import org.hito.workflow.task.SentGrounds;
 import org.springframework.stereotype.Component;
 
 /** Acts on a condition, the same for page and interface. */

@@ -1,11 +1,11 @@
 package org.hito.council.condition.web;
 
 import org.hito.council.condition.ConditionList;
-import org.hito.inbox.SentAct;
-import org.hito.inbox.SentGrounds;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.workflow.task.SentAct;
+import org.hito.workflow.task.SentGrounds;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;

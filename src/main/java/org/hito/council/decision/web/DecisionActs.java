@@ -4,9 +4,9 @@ import java.time.LocalDate;
 import java.util.UUID;
 import org.hito.council.decision.DecisionRegister;
 import org.hito.council.decision.ReviewDecision;
-import org.hito.inbox.Act;
-import org.hito.inbox.FormSubmission;
 import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.task.Act;
+import org.hito.workflow.task.FormSubmission;
 import org.springframework.stereotype.Component;
 
 /** The one act on a decision, the same for page and interface. */

@@ -2,8 +2,8 @@ package org.hito.council.election.process;
 
 import java.time.LocalDate;
 import java.util.List;
-import org.hito.council.choice.ChosenBy;
-import org.hito.council.choice.Tie;
+import org.hito.council.rule.ChosenBy;
+import org.hito.council.rule.Tie;
 import org.jspecify.annotations.Nullable;
 
 /**

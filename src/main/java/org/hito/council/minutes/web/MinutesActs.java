@@ -6,8 +6,8 @@ import org.hito.council.minutes.CorrectMinutes;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.SignMinutes;
 import org.hito.council.minutes.TellWrittenVote;
-import org.hito.inbox.Act;
-import org.hito.inbox.FormSubmission;
+import org.hito.workflow.task.Act;
+import org.hito.workflow.task.FormSubmission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -7,9 +7,9 @@ import java.util.UUID;
 import org.hito.council.question.AnswerQuestion;
 import org.hito.council.question.AskDirector;
 import org.hito.council.round.RoundAccess;
-import org.hito.inbox.Act;
-import org.hito.inbox.FormSubmission;
 import org.hito.platform.Ids;
+import org.hito.workflow.task.Act;
+import org.hito.workflow.task.FormSubmission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -2,7 +2,7 @@ package org.hito.council.question.web;
 
 import java.util.UUID;
 import org.hito.council.question.web.QuestionActs.SentText;
-import org.hito.inbox.ActTold;
+import org.hito.workflow.task.ActTold;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.PathVariable;

@@ -4,7 +4,7 @@ import java.util.Date;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.hito.council.round.RoundOfItem;
-import org.hito.engine.ModelBean;
+import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
 /** When an adjourned item is called again by itself. */

@@ -3,8 +3,8 @@ package org.hito.council.round.process;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.council.round.CallAgain;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.TaskFacts;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
 /** Chair or secretary call the body again. */

@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.council.round.RoundOfItem;
-import org.hito.inbox.TaskScope;
-import org.hito.inbox.TaskScopes;
-import org.hito.inbox.TaskSubjects;
+import org.hito.workflow.task.TaskScope;
+import org.hito.workflow.task.TaskScopes;
+import org.hito.workflow.task.TaskSubjects;
 import org.springframework.stereotype.Component;
 
 /** Tasks of a round belong to its initiative and are due at its deadline; its chair is that of the body, its voters are those of the roll. */

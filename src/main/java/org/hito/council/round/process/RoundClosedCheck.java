@@ -3,7 +3,7 @@ package org.hito.council.round.process;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.hito.council.round.RoundOfItem;
-import org.hito.engine.ModelBean;
+import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
 /** Asked by the multi-instance task after each completion. */

@@ -14,9 +14,9 @@ import org.hito.council.rule.Vote;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.TaskFacts;
 import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
 /** The first ballot of a seat, by its task. */

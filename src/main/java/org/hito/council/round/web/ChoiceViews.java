@@ -2,12 +2,12 @@ package org.hito.council.round.web;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import org.hito.council.choice.Choice;
-import org.hito.council.choice.ChoiceCount;
 import org.hito.council.item.Item;
 import org.hito.council.round.Ballot;
 import org.hito.council.round.Round;
 import org.hito.council.round.process.ChooseAmongForm;
+import org.hito.council.rule.Choice;
+import org.hito.council.rule.ChoiceCount;
 import org.jspecify.annotations.Nullable;
 
 /** What is chosen among, as one reader may see it. */

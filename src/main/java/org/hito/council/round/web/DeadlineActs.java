@@ -5,10 +5,10 @@ import java.time.LocalTime;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.SetDeadline;
-import org.hito.inbox.Act;
-import org.hito.inbox.FormSubmission;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
+import org.hito.workflow.task.Act;
+import org.hito.workflow.task.FormSubmission;
 import org.springframework.stereotype.Component;
 
 /** Reads when a written vote is to close, the same for page and interface. */

@@ -1,7 +1,7 @@
 package org.hito.council.round.web;
 
 import org.hito.council.round.Round;
-import org.hito.inbox.ActTold;
+import org.hito.workflow.task.ActTold;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.PathVariable;

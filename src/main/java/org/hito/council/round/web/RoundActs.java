@@ -6,11 +6,11 @@ import org.hito.council.round.CloseRound;
 import org.hito.council.round.ReopenDecision;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
-import org.hito.inbox.Act;
-import org.hito.inbox.FormSubmission;
-import org.hito.inbox.SentAct;
-import org.hito.inbox.SentGrounds;
 import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.task.Act;
+import org.hito.workflow.task.FormSubmission;
+import org.hito.workflow.task.SentAct;
+import org.hito.workflow.task.SentGrounds;
 import org.springframework.stereotype.Component;
 
 /** Acts on a round that are open at any time, the same for page and interface. */

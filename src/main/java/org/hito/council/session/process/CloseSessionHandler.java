@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.council.session.AddRemark;
 import org.hito.council.session.CloseSession;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.TaskFacts;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
 /** The end of a session, by the task that asks for it once everything was treated. */

@@ -9,9 +9,9 @@ import org.hito.council.session.LeaveOutPoint;
 import org.hito.council.session.OpenPoint;
 import org.hito.council.session.SessionOfTask;
 import org.hito.form.FormOption;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.TaskFacts;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 

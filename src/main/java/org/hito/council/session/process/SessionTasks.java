@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionOfTask;
-import org.hito.inbox.TaskScope;
-import org.hito.inbox.TaskScopes;
+import org.hito.workflow.task.TaskScope;
+import org.hito.workflow.task.TaskScopes;
 import org.springframework.stereotype.Component;
 
 /** A session is run by the chair of its body and by its secretary, who owns its tasks; they are due when it begins. */

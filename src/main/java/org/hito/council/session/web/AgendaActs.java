@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.council.session.ArrangeAgenda;
 import org.hito.council.session.ArrangeAgenda.Wanted;
 import org.hito.form.FieldError;
-import org.hito.inbox.FormSubmission;
+import org.hito.workflow.task.FormSubmission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -2,9 +2,9 @@ package org.hito.council.session.web;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.agenda.NamedAgendas;
-import org.hito.council.agenda.NamedAgendas.NamedAgenda;
 import org.hito.council.body.Bodies;
+import org.hito.council.session.NamedAgendas;
+import org.hito.council.session.NamedAgendas.NamedAgenda;
 import org.hito.council.session.SessionAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;

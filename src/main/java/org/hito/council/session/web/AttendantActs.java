@@ -3,8 +3,8 @@ package org.hito.council.session.web;
 import java.util.UUID;
 import org.hito.council.session.InviteGuest;
 import org.hito.council.session.SendApologies;
-import org.hito.inbox.Act;
-import org.hito.inbox.FormSubmission;
+import org.hito.workflow.task.Act;
+import org.hito.workflow.task.FormSubmission;
 import org.springframework.stereotype.Component;
 
 /** Guests and apologies, the same for page and interface. */

@@ -2,8 +2,8 @@ package org.hito.council.session.web;
 
 import java.util.UUID;
 import org.hito.council.session.SessionAccess;
-import org.hito.inbox.ActTold;
 import org.hito.platform.Ids;
+import org.hito.workflow.task.ActTold;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.PathVariable;

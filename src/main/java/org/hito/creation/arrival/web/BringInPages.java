@@ -2,9 +2,9 @@ package org.hito.creation.arrival.web;
 
 import org.hito.creation.arrival.BringInInitiativeStart;
 import org.hito.creation.arrival.KnownNames;
-import org.hito.inbox.StartFormPage;
-import org.hito.inbox.StartFormPage.Around;
 import org.hito.initiative.Initiative;
+import org.hito.workflow.task.StartFormPage;
+import org.hito.workflow.task.StartFormPage.Around;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Controller;

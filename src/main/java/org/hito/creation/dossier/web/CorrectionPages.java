@@ -2,11 +2,11 @@ package org.hito.creation.dossier.web;
 
 import java.util.UUID;
 import org.hito.creation.dossier.Corrections;
-import org.hito.inbox.StartFormPage;
-import org.hito.inbox.StartFormPage.Around;
-import org.hito.inbox.TaskForms;
 import org.hito.platform.Ids;
 import org.hito.platform.StateMoved;
+import org.hito.workflow.task.StartFormPage;
+import org.hito.workflow.task.StartFormPage.Around;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.ResponseEntity;

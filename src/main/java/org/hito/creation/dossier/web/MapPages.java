@@ -1,8 +1,8 @@
 package org.hito.creation.dossier.web;
 
-import org.hito.business.anchor.AnchorFirms;
 import org.hito.creation.dossier.MapReading;
 import org.hito.creation.dossier.VisibleDossiers;
+import org.hito.firms.anchor.AnchorFirms;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.Constants;

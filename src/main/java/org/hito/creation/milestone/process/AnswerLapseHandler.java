@@ -7,9 +7,9 @@ import org.hito.creation.milestone.ReopenMilestone;
 import org.hito.creation.milestone.ReturnedPhase;
 import org.hito.creation.phase.Reopening;
 import org.hito.creation.phase.Reopenings;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.TaskFacts;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -7,10 +7,10 @@ import java.util.UUID;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.creation.phase.Reopening;
 import org.hito.creation.phase.Reopenings;
-import org.hito.inbox.TaskScope;
-import org.hito.inbox.TaskScopes;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.WorkingDays;
+import org.hito.workflow.task.TaskScope;
+import org.hito.workflow.task.TaskScopes;
 import org.springframework.stereotype.Component;
 
 /** Tasks about a reopened milestone are for the director. */

@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.hito.creation.phase.Remarks;
 import org.hito.creation.phase.process.ModelPhase;
-import org.hito.engine.ModelBean;
+import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
 /** Forms of the steps that the director has reopened for the submission to come. */

@@ -3,9 +3,9 @@ package org.hito.creation.milestone.process;
 import java.util.Map;
 import org.hito.creation.milestone.FirstSummary;
 import org.hito.creation.phase.PhaseModels;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.TaskFacts;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
 /** Hands out a first summary of the phase; the dossier is compiled when the token moves on. */

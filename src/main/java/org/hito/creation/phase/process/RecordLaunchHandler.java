@@ -2,8 +2,8 @@ package org.hito.creation.phase.process;
 
 import java.util.Map;
 import org.hito.creation.phase.RecordLaunch;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.TaskFacts;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
 /** The launch opens the last phase. */

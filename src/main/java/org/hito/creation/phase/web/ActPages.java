@@ -2,9 +2,9 @@ package org.hito.creation.phase.web;
 
 import java.util.UUID;
 import java.util.function.Consumer;
-import org.hito.inbox.FormInvalid;
-import org.hito.inbox.SentAct;
+import org.hito.form.FormInvalid;
 import org.hito.platform.Ids;
+import org.hito.workflow.task.SentAct;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.PathVariable;

@@ -8,13 +8,13 @@ import org.hito.creation.phase.ReplanMilestone;
 import org.hito.creation.phase.ReplanMilestone.NewDate;
 import org.hito.creation.phase.ResumeInitiative;
 import org.hito.creation.phase.WithdrawInitiative;
-import org.hito.inbox.Act;
-import org.hito.inbox.FormSubmission;
-import org.hito.inbox.SentAct;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Phase;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.task.Act;
+import org.hito.workflow.task.FormSubmission;
+import org.hito.workflow.task.SentAct;
 import org.springframework.stereotype.Component;
 
 /** Acts of a director outside of tasks, the same for page and interface. */

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.inbox.FormInvalid;
+import org.hito.form.FormInvalid;
 import org.hito.initiative.ExpectedDay;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;

@@ -1,9 +1,9 @@
 package org.hito.creation.registration.web;
 
 import org.hito.creation.registration.RegisterInitiativeStart;
-import org.hito.inbox.StartFormPage;
-import org.hito.inbox.StartFormPage.Around;
 import org.hito.initiative.Initiative;
+import org.hito.workflow.task.StartFormPage;
+import org.hito.workflow.task.StartFormPage.Around;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Controller;

@@ -2,7 +2,7 @@ package org.hito.creation.step.process;
 
 import java.time.LocalDate;
 import java.util.List;
-import org.hito.actor.register.ActorKind;
+import org.hito.organisation.register.ActorKind;
 import org.jspecify.annotations.Nullable;
 
 /** Institutions around the cluster and what they can do. */

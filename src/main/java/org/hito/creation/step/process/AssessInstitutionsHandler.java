@@ -1,10 +1,10 @@
 package org.hito.creation.step.process;
 
 import java.util.Map;
-import org.hito.actor.register.ActorFacts;
-import org.hito.actor.register.ActorRegister;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.TaskFacts;
+import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
 /** Institutions go to the register of actors. */

@@ -5,10 +5,10 @@ import java.util.Map;
 import org.hito.creation.step.AdvisorySeats;
 import org.hito.creation.step.OrganisationDraft;
 import org.hito.form.FieldError;
-import org.hito.inbox.Answers;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.TaskFacts;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
 /** Nine advisers of nine different firms of the cluster, in person (Q31). */

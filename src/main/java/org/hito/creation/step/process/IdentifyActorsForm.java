@@ -1,9 +1,9 @@
 package org.hito.creation.step.process;
 
 import java.util.List;
-import org.hito.actor.register.ActorKind;
-import org.hito.actor.register.ChainLink;
-import org.hito.actor.register.FirmSize;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.ChainLink;
+import org.hito.organisation.register.FirmSize;
 import org.jspecify.annotations.Nullable;
 
 /** The organisations that should be there. */

@@ -3,9 +3,9 @@ package org.hito.creation.step.process;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
-import org.hito.actor.register.ActorKind;
-import org.hito.actor.register.ChainLink;
-import org.hito.actor.register.FirmSize;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.ChainLink;
+import org.hito.organisation.register.FirmSize;
 import org.jspecify.annotations.Nullable;
 
 /** Firms and further actors that join. */

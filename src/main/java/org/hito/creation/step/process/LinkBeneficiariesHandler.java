@@ -2,11 +2,11 @@ package org.hito.creation.step.process;
 
 import java.util.Map;
 import java.util.stream.Stream;
-import org.hito.actor.register.ActorFacts;
-import org.hito.actor.register.ActorKind;
-import org.hito.actor.register.ActorRegister;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.TaskFacts;
+import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
 /** Firms and further actors join the register; what the firms need is kept with the other needs. */

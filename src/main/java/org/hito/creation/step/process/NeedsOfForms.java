@@ -3,9 +3,9 @@ package org.hito.creation.step.process;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.business.need.NeedArea;
-import org.hito.business.need.PhaseNeeds;
-import org.hito.business.need.PhaseNeeds.Named;
+import org.hito.firms.need.NeedArea;
+import org.hito.firms.need.PhaseNeeds;
+import org.hito.firms.need.PhaseNeeds.Named;
 import org.springframework.stereotype.Component;
 
 /** What firms need, as forms of the phases ask for it. */

@@ -3,7 +3,7 @@ package org.hito.creation.step.process;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
-import org.hito.actor.register.CommitmentKind;
+import org.hito.organisation.register.CommitmentKind;
 import org.jspecify.annotations.Nullable;
 
 /** What actors have committed to. */

@@ -3,13 +3,13 @@ package org.hito.creation.step.process;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.hito.actor.funding.PhaseResources;
-import org.hito.actor.register.Commitment;
-import org.hito.actor.register.CommitmentKind;
 import org.hito.creation.step.MoneyStands;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.TaskFacts;
+import org.hito.organisation.funding.PhaseResources;
+import org.hito.organisation.register.Commitment;
+import org.hito.organisation.register.CommitmentKind;
 import org.hito.platform.Leave;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
 /** Commitments go to the register of actors; money among them is a promised contribution, and bottlenecks are needs. */

@@ -3,11 +3,11 @@ package org.hito.creation.step.process;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.hito.actor.funding.PhaseResources;
 import org.hito.creation.step.MoneyStands;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.TaskFacts;
+import org.hito.organisation.funding.PhaseResources;
 import org.hito.platform.Leave;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.TaskFacts;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

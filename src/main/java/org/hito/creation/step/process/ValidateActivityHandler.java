@@ -2,8 +2,8 @@ package org.hito.creation.step.process;
 
 import java.util.Map;
 import java.util.Set;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.TaskFacts;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
 /** A no sends the activity back to its characterisation. */

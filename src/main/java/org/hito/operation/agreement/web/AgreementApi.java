@@ -1,12 +1,12 @@
 package org.hito.operation.agreement.web;
 
 import java.util.UUID;
-import org.hito.inbox.SentForm;
 import org.hito.operation.agreement.AgreementView;
 import org.hito.operation.agreement.ReadAgreement;
 import org.hito.operation.agreement.SignAgreement;
 import org.hito.operation.agreement.WriteAgreement;
 import org.hito.platform.Ids;
+import org.hito.workflow.task.SentForm;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;

@@ -1,14 +1,14 @@
 package org.hito.operation.agreement.web;
 
 import java.util.UUID;
-import org.hito.inbox.StartFormPage;
-import org.hito.inbox.StartFormPage.Around;
-import org.hito.inbox.StartFormPage.Around.Crumb;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.operation.agreement.ReadAgreement;
 import org.hito.operation.agreement.SignAgreement;
 import org.hito.operation.agreement.WriteAgreement;
 import org.hito.platform.Ids;
+import org.hito.workflow.task.StartFormPage;
+import org.hito.workflow.task.StartFormPage.Around;
+import org.hito.workflow.task.StartFormPage.Around.Crumb;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;

@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.inbox.TaskScope;
-import org.hito.inbox.TaskScopes;
-import org.hito.inbox.TaskSubjects;
 import org.hito.operation.continuity.Backing;
 import org.hito.operation.continuity.ComingEnds;
 import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.task.TaskScope;
+import org.hito.workflow.task.TaskScopes;
+import org.hito.workflow.task.TaskSubjects;
 import org.springframework.stereotype.Component;
 
 /** Tasks about a near end are for the director of the initiative, name what ends and are due on its last day. */

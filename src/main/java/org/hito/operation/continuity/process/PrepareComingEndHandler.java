@@ -2,9 +2,9 @@ package org.hito.operation.continuity.process;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.TaskFacts;
 import org.hito.operation.continuity.PrepareEnds;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
 /** Keeps what the director prepares for the end of something. */

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.form.FieldError;
-import org.hito.inbox.Act;
-import org.hito.inbox.FormSubmission;
 import org.hito.operation.continuity.Backing;
 import org.hito.operation.continuity.Backing.Kind;
 import org.hito.operation.continuity.PrepareEnds;
 import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.task.Act;
+import org.hito.workflow.task.FormSubmission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -3,7 +3,7 @@ package org.hito.operation.continuity.web;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.UUID;
-import org.hito.inbox.FormInvalid;
+import org.hito.form.FormInvalid;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.operation.continuity.Backing;
 import org.hito.operation.continuity.PrepareEnds;

@@ -1,6 +1,6 @@
 package org.hito.operation.founding.process;
 
-import org.hito.inbox.FormEntries;
+import org.hito.workflow.task.FormEntries;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 

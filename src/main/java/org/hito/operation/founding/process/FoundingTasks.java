@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.inbox.TaskScope;
-import org.hito.inbox.TaskScopes;
 import org.hito.initiative.TeamRole;
 import org.hito.operation.founding.Founding;
 import org.hito.operation.founding.FoundingDays;
 import org.hito.operation.founding.FoundingModel;
 import org.hito.operation.founding.Foundings;
+import org.hito.workflow.task.TaskScope;
+import org.hito.workflow.task.TaskScopes;
 import org.springframework.stereotype.Component;
 
 /** What was designed is founded by the team of its initiative. */

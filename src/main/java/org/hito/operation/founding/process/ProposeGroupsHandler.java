@@ -1,11 +1,11 @@
 package org.hito.operation.founding.process;
 
 import java.util.Map;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.TaskFacts;
 import org.hito.operation.founding.GroupsDraft;
 import org.hito.project.group.FormWorkingGroup;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;

@@ -3,9 +3,9 @@ package org.hito.operation.founding.process;
 import java.util.Date;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
-import org.hito.engine.ModelBean;
 import org.hito.operation.founding.FoundingDays;
 import org.hito.operation.founding.Foundings;
+import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
 /** The day on which the end of a director's term becomes a task. */

@@ -2,13 +2,13 @@ package org.hito.operation.year.process;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.TaskFacts;
 import org.hito.operation.year.Year;
 import org.hito.operation.year.Years;
 import org.hito.results.design.DesignWords;
 import org.hito.results.design.EvaluationDesigns;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;

@@ -2,11 +2,11 @@ package org.hito.operation.year.process;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.TaskFacts;
 import org.hito.operation.year.AskAboutYear;
 import org.hito.operation.year.ReportDraft;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -6,8 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.form.FieldError;
-import org.hito.inbox.Act;
-import org.hito.inbox.FormSubmission;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.ActionStart;
 import org.hito.operation.year.TellAction;
@@ -15,6 +13,8 @@ import org.hito.operation.year.TellAction.Told;
 import org.hito.operation.year.VisibleYears;
 import org.hito.operation.year.Year;
 import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.task.Act;
+import org.hito.workflow.task.FormSubmission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -4,7 +4,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.inbox.FormInvalid;
+import org.hito.form.FormInvalid;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.ActionLinks;

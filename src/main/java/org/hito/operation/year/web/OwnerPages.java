@@ -3,7 +3,7 @@ package org.hito.operation.year.web;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Optional;
-import org.hito.inbox.FormInvalid;
+import org.hito.form.FormInvalid;
 import org.hito.initiative.Initiatives;
 import org.hito.operation.year.ActionLinks;
 import org.hito.operation.year.ActionStart;

@@ -1,12 +1,12 @@
 package org.hito.project.assessment.process;
 
 import java.util.Map;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.TaskFacts;
 import org.hito.project.assessment.CheckScope;
 import org.hito.project.assessment.ScopeFlags;
 import org.hito.project.register.process.ProjectKey;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;

@@ -3,10 +3,10 @@ package org.hito.project.gate.process;
 import java.util.List;
 import java.util.Map;
 import org.hito.form.FieldError;
-import org.hito.inbox.Answers;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.TaskFacts;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskFacts;
 
 /** What both forms of decision have in common; they differ in what may be decided. */
 abstract class GateHandler<F extends GateForm> implements FormHandler<F> {

@@ -3,10 +3,10 @@ package org.hito.project.gate.process;
 import java.time.LocalDate;
 import java.util.Date;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
-import org.hito.engine.ModelBean;
 import org.hito.platform.CommunityCalendar;
 import org.hito.project.register.Projects;
 import org.hito.project.register.process.ProjectKey;
+import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
 /** The end of the day to which a project is held. */

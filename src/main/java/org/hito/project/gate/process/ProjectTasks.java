@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.inbox.TaskScope;
-import org.hito.inbox.TaskScopes;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
@@ -20,6 +18,8 @@ import org.hito.project.register.Project;
 import org.hito.project.register.ProjectModels;
 import org.hito.project.register.ProjectStatus;
 import org.hito.project.register.Projects;
+import org.hito.workflow.task.TaskScope;
+import org.hito.workflow.task.TaskScopes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -1,12 +1,12 @@
 package org.hito.project.gate.process;
 
 import java.util.Map;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.TaskFacts;
 import org.hito.project.assessment.GateDecisions;
 import org.hito.project.gate.ResumeProject;
 import org.hito.project.register.process.ProjectKey;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -2,13 +2,13 @@ package org.hito.project.group.web;
 
 import java.net.URI;
 import java.util.UUID;
-import org.hito.inbox.SentForm;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.project.group.FormWorkingGroup;
 import org.hito.project.group.web.GroupViews.GroupView;
 import org.hito.project.register.WorkingGroup;
+import org.hito.workflow.task.SentForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;

@@ -1,16 +1,16 @@
 package org.hito.project.group.web;
 
 import java.util.UUID;
-import org.hito.inbox.StartFormPage;
-import org.hito.inbox.StartFormPage.Around;
-import org.hito.inbox.StartFormPage.Around.Crumb;
-import org.hito.inbox.TaskForms;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.Ids;
 import org.hito.project.group.FormWorkingGroup;
 import org.hito.project.register.ProjectAccess;
+import org.hito.workflow.task.StartFormPage;
+import org.hito.workflow.task.StartFormPage.Around;
+import org.hito.workflow.task.StartFormPage.Around.Crumb;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;

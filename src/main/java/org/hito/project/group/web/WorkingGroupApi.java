@@ -1,11 +1,11 @@
 package org.hito.project.group.web;
 
-import org.hito.inbox.Act;
-import org.hito.inbox.FormSubmission;
-import org.hito.inbox.SentForm;
-import org.hito.inbox.SentGrounds;
 import org.hito.project.group.ChangeWorkingGroup;
 import org.hito.project.group.web.GroupViews.GroupView;
+import org.hito.workflow.task.Act;
+import org.hito.workflow.task.FormSubmission;
+import org.hito.workflow.task.SentForm;
+import org.hito.workflow.task.SentGrounds;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;

@@ -1,12 +1,6 @@
 package org.hito.project.group.web;
 
 import java.util.UUID;
-import org.hito.inbox.Act;
-import org.hito.inbox.FormSubmission;
-import org.hito.inbox.StartFormPage;
-import org.hito.inbox.StartFormPage.Around;
-import org.hito.inbox.StartFormPage.Around.Crumb;
-import org.hito.inbox.TaskForms;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
@@ -15,6 +9,12 @@ import org.hito.project.group.ChangeWorkingGroup;
 import org.hito.project.group.FormWorkingGroup;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.WorkingGroup;
+import org.hito.workflow.task.Act;
+import org.hito.workflow.task.FormSubmission;
+import org.hito.workflow.task.StartFormPage;
+import org.hito.workflow.task.StartFormPage.Around;
+import org.hito.workflow.task.StartFormPage.Around.Crumb;
+import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;

@@ -1,14 +1,14 @@
 package org.hito.project.money.web;
 
 import java.util.UUID;
-import org.hito.inbox.StartFormPage;
-import org.hito.inbox.StartFormPage.Around;
-import org.hito.inbox.StartFormPage.Around.Crumb;
-import org.hito.inbox.TaskForms;
 import org.hito.platform.Ids;
 import org.hito.project.money.RecordSpending;
 import org.hito.project.register.Project;
 import org.hito.project.register.Projects;
+import org.hito.workflow.task.StartFormPage;
+import org.hito.workflow.task.StartFormPage.Around;
+import org.hito.workflow.task.StartFormPage.Around.Crumb;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;

@@ -2,7 +2,6 @@ package org.hito.project.proposal.web;
 
 import java.net.URI;
 import java.util.UUID;
-import org.hito.inbox.SentForm;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -12,6 +11,7 @@ import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.project.register.ProjectList;
 import org.hito.project.register.ProjectSummary;
 import org.hito.project.register.web.AskedProjects;
+import org.hito.workflow.task.SentForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;

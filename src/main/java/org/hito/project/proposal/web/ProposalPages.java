@@ -1,10 +1,6 @@
 package org.hito.project.proposal.web;
 
 import java.util.UUID;
-import org.hito.inbox.StartFormPage;
-import org.hito.inbox.StartFormPage.Around;
-import org.hito.inbox.StartFormPage.Around.Crumb;
-import org.hito.inbox.TaskForms;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
@@ -12,6 +8,10 @@ import org.hito.platform.Ids;
 import org.hito.project.proposal.NoticeOfProposal;
 import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.project.register.Project;
+import org.hito.workflow.task.StartFormPage;
+import org.hito.workflow.task.StartFormPage.Around;
+import org.hito.workflow.task.StartFormPage.Around.Crumb;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;

@@ -2,7 +2,7 @@ package org.hito.project.register.process;
 
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
-import org.hito.inbox.TaskFacts;
+import org.hito.workflow.task.TaskFacts;
 
 /** The project of a token or a task: the business key of all its models. */
 public final class ProjectKey {

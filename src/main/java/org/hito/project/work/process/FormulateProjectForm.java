@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import org.hito.actor.register.ActorKind;
+import org.hito.organisation.register.ActorKind;
 import org.hito.project.register.BudgetPart;
 import org.hito.project.register.BudgetPart.Purpose;
 import org.hito.project.register.Deliverable;

@@ -2,15 +2,15 @@ package org.hito.project.work.process;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.TaskFacts;
 import org.hito.project.register.ExpectedResult;
 import org.hito.project.register.ExpectedResult.Measured;
 import org.hito.project.register.Projects;
 import org.hito.project.register.process.ProjectKey;
 import org.hito.project.register.process.Told;
 import org.hito.project.work.WorkOnProject;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;

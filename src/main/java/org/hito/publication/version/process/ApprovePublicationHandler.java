@@ -2,9 +2,9 @@ package org.hito.publication.version.process;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.TaskFacts;
 import org.hito.publication.version.DecideOnPage;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
 /** Somebody else decides whether a page becomes public. */

@@ -6,13 +6,13 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.hito.inbox.TaskScope;
-import org.hito.inbox.TaskScopes;
-import org.hito.inbox.TaskSubjects;
 import org.hito.platform.CommunityCalendar;
 import org.hito.results.indicator.Indicators;
 import org.hito.results.measurement.LateMeasurements;
 import org.hito.results.measurement.LateTable;
+import org.hito.workflow.task.TaskScope;
+import org.hito.workflow.task.TaskScopes;
+import org.hito.workflow.task.TaskSubjects;
 import org.springframework.stereotype.Component;
 
 /** Tasks about a late measurement are for the team of the initiative and name the indicator. */

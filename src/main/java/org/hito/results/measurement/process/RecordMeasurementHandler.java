@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.form.FieldError;
-import org.hito.inbox.FormHandler;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.TaskFacts;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
 import org.hito.results.measurement.RecordMeasurement;
 import org.hito.results.measurement.RecordMeasurementForm;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
 /** A measurement that was late. */

@@ -1,7 +1,5 @@
 package org.hito.results.reading.web;
 
-import org.hito.inbox.StartFormPage;
-import org.hito.inbox.StartFormPage.Around;
 import org.hito.platform.Ids;
 import org.hito.results.change.ChangeBaseline;
 import org.hito.results.indicator.AddTargets;
@@ -10,6 +8,8 @@ import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.IndicatorStart;
 import org.hito.results.indicator.Indicators;
 import org.hito.results.measurement.RecordMeasurement;
+import org.hito.workflow.task.StartFormPage;
+import org.hito.workflow.task.StartFormPage.Around;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;

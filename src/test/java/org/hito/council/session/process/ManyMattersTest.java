@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
-import org.hito.inbox.TaskForms.Handed;
+import org.hito.workflow.task.TaskForms.Handed;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

@@ -16,7 +16,7 @@ import java.util.Date;
 import java.util.List;
 import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.camunda.bpm.engine.task.Task;
-import org.hito.engine.ModelEngine;
+import org.hito.workflow.engine.ModelEngine;
 
 /** Plays one run of a phase model: which round it is, what the check says, which steps the director reopens. */
 final class PhasePlay {

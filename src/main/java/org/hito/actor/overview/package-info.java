@@ -1,7 +1,0 @@
-/** An organisation at a glance: what it needs, got, gave and sold, and with whom, told by whatever knows of it. */
-@NamedInterface("overview")
-@NullMarked
-package org.hito.actor.overview;
-
-import org.jspecify.annotations.NullMarked;
-import org.springframework.modulith.NamedInterface;

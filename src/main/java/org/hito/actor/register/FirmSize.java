@@ -1,9 +1,0 @@
-package org.hito.actor.register;
-
-/** Size of a firm; any may take part (Q33). */
-public enum FirmSize {
-    LARGE,
-    MEDIUM,
-    SMALL,
-    MICRO
-}

@@ -1,6 +1,0 @@
-package org.hito.actor.register;
-
-import java.util.UUID;
-
-/** Somebody corrected what the register says of an organisation. */
-public record OrganisationCorrected(UUID organisation) {}

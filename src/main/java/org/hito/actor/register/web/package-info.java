@@ -1,5 +1,0 @@
-/** What the pages and endpoints of the register share: the menu and the filter that is asked for. */
-@NullMarked
-package org.hito.actor.register.web;
-
-import org.jspecify.annotations.NullMarked;

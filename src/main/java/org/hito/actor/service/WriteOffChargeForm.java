@@ -1,3 +1,0 @@
-package org.hito.actor.service;
-
-record WriteOffChargeForm(String grounds) {}

@@ -1,3 +1,0 @@
-/** Services and their delivery over HTTP: pages, forms, and the same for programs. */
-@org.jspecify.annotations.NullMarked
-package org.hito.actor.service.web;

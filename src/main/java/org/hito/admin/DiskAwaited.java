@@ -1,0 +1,31 @@
+package org.hito.admin;
+
+import java.util.List;
+import java.util.Map;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.platform.database.DiskRoom;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
+import org.springframework.stereotype.Component;
+
+/** Tells administrators, on their start page, that the disk is filling up. */
+@Component
+class DiskAwaited implements AwaitedActs {
+
+    private final DiskRoom room;
+    private final People people;
+
+    DiskAwaited(DiskRoom room, People people) {
+        this.room = room;
+        this.people = people;
+    }
+
+    @Override
+    public List<AwaitedAct> mine() {
+        return room.isLittle() && people.current().has(Role.ADMINISTRATOR)
+                ? List.of(new AwaitedAct(
+                        "upkeep.disk.awaited", Map.of("megabytes", String.valueOf(room.freeMegabytes())), "/incidents"))
+                : List.of();
+    }
+}

@@ -1,0 +1,75 @@
+package org.hito.admin;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import org.hito.audit.Stream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.platform.NotAllowed;
+import org.hito.workflow.engine.Models;
+import org.hito.workflow.engine.StuckJobs;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Steps that the process has given up, for administrators; auditors may read. */
+@Component
+public class Incidents {
+
+    private final StuckJobs jobs;
+    private final Models models;
+    private final People people;
+    private final Trail trail;
+    private final MessageSource texts;
+
+    Incidents(StuckJobs jobs, Models models, People people, Trail trail, MessageSource texts) {
+        this.jobs = jobs;
+        this.models = models;
+        this.people = people;
+        this.trail = trail;
+        this.texts = texts;
+    }
+
+    /**
+     * @param process the diagram that it stands in, by its name
+     * @param step its label there
+     * @param reason in words
+     */
+    public record Incident(String id, String process, String step, @Nullable Instant since, String reason) {}
+
+    public List<Incident> all(Locale language) {
+        PersonView reader = people.current();
+        if (!reader.has(Role.ADMINISTRATOR) && !reader.has(Role.AUDITOR)) {
+            throw new NotAllowed("problem.administrators-only");
+        }
+        return jobs.all().stream()
+                .map(it -> new Incident(
+                        it.id(),
+                        models.name(it.process(), language),
+                        models.label(it.process(), it.element(), language),
+                        it.since(),
+                        words(it.reason(), language)))
+                .toList();
+    }
+
+    @Transactional
+    public void retry(String id) {
+        people.require(Role.ADMINISTRATOR);
+        jobs.retry(id);
+        trail.record(TrailEntry.of(Stream.SYSTEM, "upkeep.retried").with("job", id));
+    }
+
+    /** Refusals of our own are keys of sentences, whatever else failed speaks for itself. */
+    private String words(@Nullable String reason, Locale language) {
+        if (reason == null || reason.isBlank()) {
+            return texts.getMessage("upkeep.incidents.unknown", null, language);
+        }
+        String ours = texts.getMessage(reason, null, null, language);
+        return ours != null ? ours : texts.getMessage("upkeep.incidents.unexpected", new Object[] {reason}, language);
+    }
+}

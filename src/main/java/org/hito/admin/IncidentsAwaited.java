@@ -1,0 +1,32 @@
+package org.hito.admin;
+
+import java.util.List;
+import java.util.Map;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.workflow.engine.StuckJobs;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
+import org.springframework.stereotype.Component;
+
+/** Tells administrators, on their start page, of steps that only they can bring on their way again. */
+@Component
+class IncidentsAwaited implements AwaitedActs {
+
+    private final StuckJobs jobs;
+    private final People people;
+
+    IncidentsAwaited(StuckJobs jobs, People people) {
+        this.jobs = jobs;
+        this.people = people;
+    }
+
+    @Override
+    public List<AwaitedAct> mine() {
+        int stuck = people.current().has(Role.ADMINISTRATOR) ? jobs.all().size() : 0;
+        return stuck == 0
+                ? List.of()
+                : List.of(new AwaitedAct(
+                        "upkeep.incidents.awaited", Map.of("count", String.valueOf(stuck)), "/incidents"));
+    }
+}

@@ -1,0 +1,32 @@
+package org.hito.admin;
+
+import java.util.List;
+import java.util.Map;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.identity.provider.Newcomers;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
+import org.springframework.stereotype.Component;
+
+/** Tells administrators, on their start page, of people who signed in elsewhere and wait for access here. */
+@Component
+class NewcomersAwaited implements AwaitedActs {
+
+    private final Newcomers newcomers;
+    private final People people;
+
+    NewcomersAwaited(Newcomers newcomers, People people) {
+        this.newcomers = newcomers;
+        this.people = people;
+    }
+
+    @Override
+    public List<AwaitedAct> mine() {
+        int waiting = people.current().has(Role.ADMINISTRATOR) ? newcomers.all().size() : 0;
+        return waiting == 0
+                ? List.of()
+                : List.of(new AwaitedAct(
+                        "upkeep.newcomers.awaited", Map.of("count", String.valueOf(waiting)), "/newcomers"));
+    }
+}

@@ -1,0 +1,120 @@
+package org.hito.admin;
+
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hito.audit.Checkpoints;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailAlarm;
+import org.hito.audit.TrailEntry;
+import org.hito.audit.record.EarlierFacts;
+import org.hito.audit.record.SearchCheck;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.platform.NotAllowed;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Alarms about histories that are right again, for administrators and auditors, as {@code @solvedAlarms}. They stay on record for good;
+ * whoever knows them puts them away from the own start page.
+ */
+@Component("solvedAlarms")
+public class SolvedAlarms implements EarlierFacts {
+
+    private static final int FEW = 3;
+    private static final String PUT_AWAY = "upkeep.alarms-put-away";
+    private static final String PUT_AWAY_BEFORE = "upkeep.alarms-had-been-put-away";
+    private static final String PERSON = "person";
+    private static final String UNTIL = "until";
+
+    private final Checkpoints checkpoints;
+    private final SearchCheck search;
+    private final People people;
+    private final JdbcClient jdbc;
+    private final Trail trail;
+
+    SolvedAlarms(Checkpoints checkpoints, SearchCheck search, People people, JdbcClient jdbc, Trail trail) {
+        this.checkpoints = checkpoints;
+        this.search = search;
+        this.people = people;
+        this.jdbc = jdbc;
+        this.trail = trail;
+    }
+
+    /** All of them, the last that was solved first. */
+    public List<TrailAlarm> all() {
+        reader();
+        return solvedSince(Instant.EPOCH);
+    }
+
+    /** Those of what is still not right, the last that was found first. */
+    public List<TrailAlarm> standing() {
+        reader();
+        return checkpoints.alarms().stream()
+                .filter(TrailAlarm::stands)
+                .sorted(Comparator.comparing(TrailAlarm::at).reversed())
+                .toList();
+    }
+
+    /** The last few that the acting person has not put away. */
+    public List<TrailAlarm> latest() {
+        Instant until = jdbc.sql(
+                        """
+                        SELECT greatest(
+                          (SELECT max(at) FROM audit_entry WHERE stream = 'system' AND event = :away AND actor = :person),
+                          (SELECT max(CAST(told.data ->> 'until' AS timestamptz)) FROM audit_entry e
+                              JOIN audit_value v USING (stream, seq) CROSS JOIN LATERAL (SELECT audit_readable(v.data) AS data) told
+                            WHERE e.stream = 'system' AND e.event = :before AND told.data ->> 'person' = CAST(:person AS text)))
+                        """)
+                .param("away", PUT_AWAY)
+                .param("before", PUT_AWAY_BEFORE)
+                .param(PERSON, reader().id())
+                .query((row, n) -> Optional.ofNullable(row.getTimestamp(1)).map(Timestamp::toInstant))
+                .single()
+                .orElse(Instant.EPOCH);
+        return solvedSince(until).stream().limit(FEW).toList();
+    }
+
+    /** Those that are solved by now, for the acting person alone. It is on record: whoever has the database could hide one by a table. */
+    @Transactional
+    public void putAway() {
+        reader();
+        trail.record(TrailEntry.of(org.hito.audit.Stream.SYSTEM, PUT_AWAY));
+    }
+
+    /** Up to when each person had put them away while a table told of it. */
+    @Override
+    public List<TrailEntry> entries() {
+        return jdbc.sql(
+                        """
+                        SELECT a.person, p.display_name, a.until FROM upkeep_alarms_put_away a JOIN person p ON p.id = a.person
+                        ORDER BY a.until, a.person
+                        """)
+                .query((row, n) -> TrailEntry.of(org.hito.audit.Stream.SYSTEM, PUT_AWAY_BEFORE)
+                        .with(PERSON, row.getString(1))
+                        .with("name", row.getString(2))
+                        .with(UNTIL, row.getTimestamp(3).toInstant().toString()))
+                .list();
+    }
+
+    private List<TrailAlarm> solvedSince(Instant since) {
+        return Stream.concat(checkpoints.alarms().stream(), search.mended().stream())
+                .filter(it -> it.mended() != null && it.mended().isAfter(since))
+                .sorted(Comparator.comparing(TrailAlarm::mended).reversed())
+                .toList();
+    }
+
+    private PersonView reader() {
+        PersonView reader = people.current();
+        if (!reader.has(Role.ADMINISTRATOR) && !reader.has(Role.AUDITOR)) {
+            throw new NotAllowed("problem.administrators-only");
+        }
+        return reader;
+    }
+}

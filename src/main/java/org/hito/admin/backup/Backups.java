@@ -1,0 +1,151 @@
+package org.hito.admin.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import org.hito.audit.Checkpoints;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.backup.BackupPlace;
+import org.hito.platform.backup.BackupPlace.Kept;
+import org.hito.platform.backup.OwnedDatabase;
+import org.hito.platform.backup.TakeBackup;
+import org.hito.platform.database.DatabaseOfSettings;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.stereotype.Component;
+
+/** The backups that are made every night once a folder is set for them, and how they stand. */
+@Component
+public class Backups {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
+    private static final Duration LATE = Duration.ofHours(26);
+
+    private final boolean wanted;
+    private final LocalTime time;
+    private final boolean selfContained;
+    private final ConfigurableEnvironment settings;
+    private final BackupPlace place;
+    private final OwnedDatabase database;
+    private final Checkpoints checkpoints;
+    private final People people;
+    private final CommunityCalendar calendar;
+    private final Clock clock;
+    private volatile @Nullable String failure;
+
+    Backups(
+            @Value("${hito.backup.folder:}") String folder,
+            @Value("${hito.backup.at:02:00}") String time,
+            @Value("${hito.backup.self-contained:false}") boolean selfContained,
+            ConfigurableEnvironment settings,
+            BackupPlace place,
+            OwnedDatabase database,
+            Checkpoints checkpoints,
+            People people,
+            CommunityCalendar calendar,
+            Clock clock) {
+        this.wanted = !folder.isBlank();
+        this.time = LocalTime.parse(time);
+        this.selfContained = selfContained;
+        this.settings = settings;
+        this.place = place;
+        this.database = database;
+        this.checkpoints = checkpoints;
+        this.people = people;
+        this.calendar = calendar;
+        this.clock = clock;
+    }
+
+    /**
+     * @param wanted whether backups are made by themselves
+     * @param at when the last one was made
+     * @param megabytes its size
+     * @param failure why the last try failed, in the words of the log
+     * @param late whether one should have been made since
+     */
+    public record BackupStanding(
+            boolean wanted,
+            String folder,
+            @Nullable Instant at,
+            @Nullable Long megabytes,
+            int kept,
+            @Nullable String failure,
+            boolean late) {}
+
+    /** For administrators and auditors. */
+    public BackupStanding standing() {
+        PersonView reader = people.current();
+        if (!reader.has(Role.ADMINISTRATOR) && !reader.has(Role.AUDITOR)) {
+            throw new NotAllowed("problem.administrators-only");
+        }
+        return look();
+    }
+
+    BackupStanding look() {
+        var all = place.all();
+        Kept last = all.isEmpty() ? null : all.get(0);
+        boolean late = wanted
+                && (failure != null
+                        || last != null && last.at().isBefore(clock.instant().minus(LATE)));
+        return new BackupStanding(
+                wanted,
+                place.folder().toString(),
+                last == null ? null : last.at(),
+                last == null ? null : Math.max(1, last.bytes() >> 20),
+                all.size(),
+                failure,
+                late);
+    }
+
+    /** Makes and checks a backup if one is due. Old backups are deleted only after the new one has proved restorable. */
+    void next() {
+        if (!wanted || !due()) {
+            return;
+        }
+        try {
+            checkpoints.make();
+            Path file = place.at(clock.instant());
+            TakeBackup backup = new TakeBackup(database, DatabaseOfSettings.data(settings));
+            if (selfContained) {
+                backup.to(file);
+            } else {
+                backup.sharingEvidence(file);
+            }
+            Outcome check = new CheckBackup(settings).of(file);
+            for (Kept old : new Thinning(calendar.zone()).superfluous(place.all())) {
+                Files.delete(old.file());
+            }
+            place.deleteUnusedEvidence();
+            if (check.verified()) {
+                failure = null;
+                LOG.info("Backed up to {}, restored on trial and verified", file);
+            } else {
+                failure = check.message();
+                LOG.error("{}", failure);
+            }
+        } catch (IOException e) {
+            failure = "An old backup could not be deleted: " + e.getMessage();
+            LOG.error("{}", failure);
+        } catch (RuntimeException e) {
+            failure = String.valueOf(e.getMessage());
+            LOG.error("No backup that could be restored was made: {}", failure);
+        }
+    }
+
+    private boolean due() {
+        Instant today = calendar.at(calendar.today(), time);
+        Instant last = today.isAfter(clock.instant()) ? today.minus(Duration.ofDays(1)) : today;
+        return place.all().stream().noneMatch(it -> !it.at().isBefore(last));
+    }
+}

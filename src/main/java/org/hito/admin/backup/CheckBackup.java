@@ -1,0 +1,59 @@
+package org.hito.admin.backup;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import org.hito.audit.Difference;
+import org.hito.audit.RestoredTrail;
+import org.hito.platform.Sha256;
+import org.hito.platform.backup.BackupContents;
+import org.hito.platform.backup.BackupFile;
+import org.hito.platform.backup.LoadBackup;
+import org.hito.platform.database.DatabaseOfSettings;
+import org.hito.platform.database.PassingDatabase;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/** Restores a backup into a temporary server in the data folder, and verifies its audit log, records and evidence files. */
+final class CheckBackup {
+
+    private static final String EMPTY_FILE = Sha256.hex(new byte[0]);
+
+    private final ConfigurableEnvironment settings;
+
+    CheckBackup(ConfigurableEnvironment settings) {
+        this.settings = settings;
+    }
+
+    Outcome of(Path path) {
+        try (BackupFile file = BackupFile.open(path)) {
+            BackupContents contents = file.contents();
+            AtomicReference<Verification> result = new AtomicReference<>();
+            PassingDatabase.below(DatabaseOfSettings.data(settings), (database, folder) -> {
+                file.enoughRoomForTrial(folder);
+                Verification verification = new Verification(new LoadBackup(database).onTrial(file));
+                file.unpackCheckpoints(folder);
+                try (HikariDataSource source = RestoreBackup.source(database)) {
+                    verification.auditLog(new RestoredTrail(folder, source, null).broken());
+                    verification.records(source, folder, settings, it -> contents.sharesEvidence() && leftEmpty(it));
+                }
+                result.set(verification);
+            });
+            Verification verification = Objects.requireNonNull(result.get());
+            return verification.passed()
+                    ? new Outcome(
+                            true,
+                            "%s can be restored: %d rows. Its audit log matches its checkpoints, and its records and evidence files match the audit log."
+                                    .formatted(path, contents.rows()))
+                    : new Outcome(
+                            false,
+                            "%s can be restored, but its data have problems:%s".formatted(path, verification.list()));
+        }
+    }
+
+    /** A trial verifies shared evidence files where they are, and loads empty ones in their place. */
+    private static boolean leftEmpty(Difference difference) {
+        String value = difference.table();
+        return value != null && value.contains(EMPTY_FILE);
+    }
+}

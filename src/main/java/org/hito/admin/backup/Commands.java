@@ -1,0 +1,81 @@
+package org.hito.admin.backup;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.nio.file.Path;
+import java.util.List;
+import org.hito.audit.JoinedCopy;
+import org.hito.platform.backup.BackupContents;
+import org.hito.platform.backup.BackupPlace;
+import org.hito.platform.backup.TakeBackup;
+import org.hito.platform.database.DatabaseOfSettings;
+import org.hito.platform.startup.OwnZone;
+import org.hito.platform.startup.UnknownSettingsCheck;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/** The commands that work on an installation's data without starting the application. They read the same settings as the server. */
+public final class Commands {
+
+    private final ConfigurableEnvironment settings;
+
+    /** Only the settings, and none of the application. */
+    static class Settings {}
+
+    private Commands(ConfigurableEnvironment settings) {
+        this.settings = settings;
+    }
+
+    /** @param arguments settings from the command line, such as {@code --hito.data-dir=data} */
+    public static Commands with(List<String> arguments) {
+        SpringApplication application = new SpringApplication(Settings.class);
+        application.setWebApplicationType(WebApplicationType.NONE);
+        application.setInitializers(List.of(new OwnZone(), new UnknownSettingsCheck()));
+        application.setRegisterShutdownHook(false);
+        try (var context = application.run(arguments.toArray(String[]::new))) {
+            return new Commands(context.getEnvironment());
+        }
+    }
+
+    public String backup(Path folder) {
+        Path file = new BackupPlace(folder).now();
+        Path data = DatabaseOfSettings.data(settings);
+        try (DatabaseOfSettings database = DatabaseOfSettings.open(settings)) {
+            BackupContents contents = new TakeBackup(database.owned(), data).to(file);
+            return contents.checkpoint() == 0
+                    ? "%s holds the database as of %s: %d rows, %d KB. It has no checkpoints, because %s has none and the database has recorded none."
+                            .formatted(file, contents.at(), contents.rows(), kilobytes(file), data)
+                    : "%s holds everything as of %s: %d rows, %d KB, checkpoint %d from %s."
+                            .formatted(
+                                    file, contents.at(), contents.rows(), kilobytes(file), contents.checkpoint(), data);
+        }
+    }
+
+    private static long kilobytes(Path file) {
+        return file.toFile().length() / 1024;
+    }
+
+    public Outcome check(Path file) {
+        return new CheckBackup(settings).of(file);
+    }
+
+    /** @param replace whether existing embedded data may be moved aside */
+    public Outcome restore(Path file, boolean replace) {
+        return new RestoreBackup(settings, replace).from(file);
+    }
+
+    /** For a second instance on the same database: when it is new, and after another one has restored a backup. */
+    public String join() {
+        Path data = DatabaseOfSettings.data(settings);
+        try (DatabaseOfSettings database = DatabaseOfSettings.open(settings);
+                HikariDataSource source = RestoreBackup.source(database.owned())) {
+            return new JoinedCopy(data, source)
+                    .join(System.getProperty("user.name", ""))
+                    .map(it ->
+                            "This instance keeps checkpoints in %s from number %d on; %d that were newer than a restored backup were moved aside."
+                                    .formatted(data, it.checkpoint(), it.aside()))
+                    .orElse("This instance already keeps matching checkpoints in %s: there is nothing to do."
+                            .formatted(data));
+        }
+    }
+}

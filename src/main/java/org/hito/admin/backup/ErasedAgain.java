@@ -1,0 +1,34 @@
+package org.hito.admin.backup;
+
+import org.hito.admin.retention.StandingErasures;
+import org.hito.audit.Restorations;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+/** A backup brings back people whose data were erased after it: at the first start from it they are erased again. */
+@Component
+class ErasedAgain {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ErasedAgain.class);
+
+    private final Restorations restorations;
+    private final StandingErasures erasures;
+
+    ErasedAgain(Restorations restorations, StandingErasures erasures) {
+        this.restorations = restorations;
+        this.erasures = erasures;
+    }
+
+    @EventListener(ApplicationReadyEvent.class)
+    void repeat() {
+        if (!restorations.all().isEmpty()) {
+            int repeated = erasures.repeat().size();
+            if (repeated > 0) {
+                LOG.info("The data of {} people, erased after the backup was made, are erased again", repeated);
+            }
+        }
+    }
+}

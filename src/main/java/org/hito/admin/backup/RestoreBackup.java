@@ -1,0 +1,89 @@
+package org.hito.admin.backup;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import org.hito.audit.RestoredTrail;
+import org.hito.audit.RestoredTrail.Lost;
+import org.hito.platform.backup.BackupContents;
+import org.hito.platform.backup.BackupFile;
+import org.hito.platform.backup.LoadBackup;
+import org.hito.platform.backup.OwnedDatabase;
+import org.hito.platform.database.DatabaseOfSettings;
+import org.hito.platform.database.ReplaceDatabase;
+import org.hito.platform.startup.DemoByDefault;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/** Goes back to a backup: its rows and checkpoints take the place of what is there, and the trail says so from then on. */
+final class RestoreBackup {
+
+    private final ConfigurableEnvironment settings;
+    private final boolean replace;
+
+    RestoreBackup(ConfigurableEnvironment settings, boolean replace) {
+        this.settings = settings;
+        this.replace = replace;
+    }
+
+    /** Data with problems are restored too, because they may be all that is left. */
+    Outcome from(Path path) {
+        AtomicReference<Outcome> result = new AtomicReference<>();
+        try (BackupFile file = BackupFile.open(path)) {
+            Path former = new ReplaceDatabase(settings, replace).with((database, folder) -> {
+                if (!DemoByDefault.namesDatabase(settings)) {
+                    file.enoughRoom(folder);
+                }
+                Verification verification = new Verification(new LoadBackup(database).from(file));
+                file.unpackCheckpoints(folder);
+                file.unpackErasures(DatabaseOfSettings.data(settings));
+                result.set(verifyAndRecord(file.contents(), verification, database, folder));
+            });
+            Outcome outcome = Objects.requireNonNull(result.get());
+            return Files.exists(former)
+                    ? new Outcome(
+                            outcome.verified(),
+                            "%s\nThe previous data are in %s; delete them when you no longer need them."
+                                    .formatted(outcome.message(), former))
+                    : outcome;
+        }
+    }
+
+    private Outcome verifyAndRecord(
+            BackupContents contents, Verification verification, OwnedDatabase database, Path folder) {
+        try (HikariDataSource source = source(database)) {
+            RestoredTrail trail = new RestoredTrail(folder, source, DatabaseOfSettings.data(settings));
+            verification.auditLog(trail.broken());
+            verification.records(source, folder, settings, difference -> false);
+            Lost lost = trail.tell(contents.at(), contents.checkpoint(), System.getProperty("user.name", ""));
+            return verification.passed()
+                    ? new Outcome(
+                            true,
+                            "Everything is as it was at %s, with checkpoint %d: %d rows. The audit log, records and evidence files are verified.\n%s"
+                                    .formatted(contents.at(), contents.checkpoint(), contents.rows(), describe(lost)))
+                    : new Outcome(
+                            false,
+                            "The backup of %s was restored (%d rows), but its data have problems. Restore another backup, or inform the auditors:%s\n%s"
+                                    .formatted(contents.at(), contents.rows(), verification.list(), describe(lost)));
+        }
+    }
+
+    private static String describe(@Nullable Lost lost) {
+        return lost == null
+                ? "Whether anything was done after the backup is not known here."
+                : "Done after the backup and lost: %d entries of %d histories."
+                        .formatted(lost.entries(), lost.streams());
+    }
+
+    static HikariDataSource source(OwnedDatabase database) {
+        HikariDataSource source = new HikariDataSource();
+        source.setJdbcUrl(database.url());
+        source.setUsername(database.owner());
+        source.setPassword(database.password());
+        source.setMinimumIdle(0);
+        source.setMaximumPoolSize(4);
+        return source;
+    }
+}

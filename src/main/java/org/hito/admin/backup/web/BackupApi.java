@@ -1,0 +1,21 @@
+package org.hito.admin.backup.web;
+
+import org.hito.admin.backup.Backups;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** How backups stand, for administrators; auditors may read. */
+@RestController
+class BackupApi {
+
+    private final Backups backups;
+
+    BackupApi(Backups backups) {
+        this.backups = backups;
+    }
+
+    @GetMapping("/api/backups")
+    Backups.BackupStanding standing() {
+        return backups.standing();
+    }
+}

@@ -1,0 +1,3 @@
+/** The endpoint that tells how backups stand. */
+@org.jspecify.annotations.NullMarked
+package org.hito.admin.backup.web;

@@ -1,0 +1,112 @@
+package org.hito.admin.metrics;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import jakarta.annotation.PreDestroy;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.hito.platform.Figure;
+import org.hito.platform.Figures;
+import org.hito.platform.startup.StartupRefused;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+/** Answers {@code GET /metrics} on the loopback address once a port is set for it. */
+@Component
+class MetricsPort {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MetricsPort.class);
+    private static final int METHOD_NOT_ALLOWED = 405;
+
+    private final @Nullable Integer port;
+    private final List<Figures> modules;
+    private @Nullable HttpServer server;
+
+    MetricsPort(@Value("${hito.metrics.port:#{null}}") @Nullable Integer port, List<Figures> modules) {
+        this.port = port;
+        this.modules = modules;
+    }
+
+    @EventListener(ApplicationReadyEvent.class)
+    void open() {
+        if (port == null) {
+            return;
+        }
+        try {
+            HttpServer opened = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+            opened.createContext("/metrics", this::answer);
+            opened.start();
+            server = opened;
+            LOG.info("Figures for Prometheus: http://localhost:{}/metrics", address());
+        } catch (IOException e) {
+            throw new StartupRefused(
+                    "hito.metrics.port is %d, and that port cannot be opened (%s): give another one."
+                            .formatted(port, e.getMessage()),
+                    e);
+        }
+    }
+
+    /** Where it listens, 0 where it does not. */
+    int address() {
+        return server == null ? 0 : server.getAddress().getPort();
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            if (!exchange.getRequestMethod().equals("GET")) {
+                exchange.sendResponseHeaders(METHOD_NOT_ALLOWED, -1);
+                return;
+            }
+            byte[] text = text().getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
+            exchange.sendResponseHeaders(200, text.length);
+            exchange.getResponseBody().write(text);
+        }
+    }
+
+    /** A module that cannot tell now, as while the database is away, leaves its figures out. */
+    private String text() {
+        return modules.stream()
+                .flatMap(it -> told(it).stream())
+                .map(MetricsPort::lines)
+                .collect(Collectors.joining());
+    }
+
+    private static List<Figure> told(Figures module) {
+        try {
+            return module.now();
+        } catch (RuntimeException e) {
+            LOG.debug("No figures of {}", module, e);
+            return List.of();
+        }
+    }
+
+    private static String lines(Figure it) {
+        String type = it.name().endsWith("_total") ? "counter" : "gauge";
+        return String.format(
+                        Locale.ROOT,
+                        "# HELP %1$s %2$s%n# TYPE %1$s %3$s%n%1$s %4$s%n",
+                        it.name(),
+                        it.meaning(),
+                        type,
+                        it.value())
+                .replace("\r", "");
+    }
+
+    @PreDestroy
+    void close() {
+        if (server != null) {
+            server.stop(0);
+        }
+    }
+}

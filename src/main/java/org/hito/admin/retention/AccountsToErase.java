@@ -1,0 +1,89 @@
+package org.hito.admin.retention;
+
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.identity.ForgetPerson;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** People who sign in, or did. */
+@Component
+class AccountsToErase implements ErasablePeople {
+
+    static final String KIND = "person";
+
+    private final ForgetPerson people;
+    private final JdbcClient jdbc;
+
+    AccountsToErase(ForgetPerson people, JdbcClient jdbc) {
+        this.people = people;
+        this.jdbc = jdbc;
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Optional<Known> find(UUID id) {
+        return people.known(id)
+                .map(it -> new Known(
+                        it.displayName(),
+                        Stream.of(it.email(), it.username())
+                                .filter(Objects::nonNull)
+                                .toList(),
+                        List.of(id)));
+    }
+
+    @Override
+    public void forget(UUID id, @Nullable String mark) {
+        people.forget(id, mark);
+    }
+
+    @Override
+    public List<Met> met(String pattern, int most) {
+        return jdbc.sql(
+                        """
+                        SELECT id, display_name, username FROM person
+                        WHERE username NOT LIKE 'erased-%' AND (display_name ILIKE :words OR email ILIKE :words)
+                        ORDER BY display_name, id LIMIT :most
+                        """)
+                .param("words", pattern)
+                .param("most", most)
+                .query((row, n) -> new Met(
+                        row.getString("display_name"),
+                        row.getString("username"),
+                        "/people/" + row.getString("id") + "/erasure"))
+                .list();
+    }
+
+    /** Their access was closed, and nobody has opened it again. */
+    @Override
+    public List<Due> due(Instant now) {
+        int years = Objects.requireNonNull(KeptFor.ACCOUNTS.years());
+        return jdbc.sql(
+                        """
+                        SELECT p.id, p.display_name, max(e.at) AS since FROM person p
+                          JOIN audit_entry e ON e.stream = 'system' AND e.event = 'identity.person-disabled'
+                          JOIN audit_value v ON v.stream = e.stream AND v.seq = e.seq AND position(p.id::text IN v.data) > 0
+                        WHERE NOT p.enabled AND p.username NOT LIKE 'erased-%'
+                        GROUP BY p.id HAVING max(e.at) < ? ORDER BY since, p.id
+                        """)
+                .param(Timestamp.from(
+                        now.atOffset(ZoneOffset.UTC).minusYears(years).toInstant()))
+                .query((row, n) -> new Due(
+                        KeptFor.ACCOUNTS,
+                        row.getString("display_name"),
+                        row.getTimestamp("since").toInstant(),
+                        "/people/" + row.getString("id") + "/erasure"))
+                .list();
+    }
+}

@@ -1,0 +1,114 @@
+package org.hito.admin.retention;
+
+import java.sql.Timestamp;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.hito.audit.Stream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.platform.BadInput;
+import org.hito.platform.NotFound;
+import org.hito.platform.Rows;
+import org.hito.platform.StateMoved;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Administrators set and lift them, each time with a reason. */
+@Component
+public class CaseHolds {
+
+    private static final Rows<Hold> ROW = Rows.of(Hold.class);
+
+    private final JdbcClient jdbc;
+    private final ObjectProvider<ErasablePeople> known;
+    private final People people;
+    private final Trail trail;
+    private final Clock clock;
+
+    CaseHolds(JdbcClient jdbc, ObjectProvider<ErasablePeople> known, People people, Trail trail, Clock clock) {
+        this.known = known;
+        this.jdbc = jdbc;
+        this.people = people;
+        this.trail = trail;
+        this.clock = clock;
+    }
+
+    /** Those that stand first, then the newest. */
+    List<Hold> all() {
+        return jdbc.sql("SELECT * FROM keeping_hold ORDER BY lifted_at IS NOT NULL, set_at DESC, id")
+                .query(ROW)
+                .list();
+    }
+
+    /** Whether nothing at all may go. */
+    public boolean onEverything() {
+        return jdbc.sql("SELECT EXISTS (SELECT 1 FROM keeping_hold WHERE about IS NULL AND lifted_at IS NULL)")
+                .query(Boolean.class)
+                .single();
+    }
+
+    /** Those that stop the erasing of somebody. */
+    List<Hold> on(List<UUID> own) {
+        return jdbc.sql(
+                        "SELECT * FROM keeping_hold WHERE lifted_at IS NULL AND (about IS NULL OR about = ANY (?)) ORDER BY set_at, id")
+                .param(own.toArray(UUID[]::new))
+                .query(ROW)
+                .list();
+    }
+
+    /** @param about a person or contact, or null for everything */
+    @Transactional
+    public UUID set(@Nullable UUID about, String grounds) {
+        UUID by = people.require(Role.ADMINISTRATOR).id();
+        if (about != null && known.stream().allMatch(it -> it.find(about).isEmpty())) {
+            throw new NotFound("problem.person-not-found");
+        }
+        UUID id = UUID.randomUUID();
+        Instant now = clock.instant();
+        jdbc.sql("INSERT INTO keeping_hold (id, about, grounds, set_by, set_at) VALUES (?, ?, ?, ?, ?)")
+                .param(id)
+                .param(about)
+                .param(said(grounds))
+                .param(by)
+                .param(Timestamp.from(now))
+                .update();
+        trail.record(TrailEntry.of(Stream.SYSTEM, "keeping.hold-set")
+                .with("hold", id.toString())
+                .with("person", about == null ? null : about.toString())
+                .with("grounds", said(grounds))
+                .with("setAt", now.toString()));
+        return id;
+    }
+
+    @Transactional
+    public void lift(UUID id, String grounds) {
+        UUID by = people.require(Role.ADMINISTRATOR).id();
+        Instant now = clock.instant();
+        int lifted = jdbc.sql(
+                        "UPDATE keeping_hold SET lifted_by = ?, lifted_at = ?, lifted_for = ? WHERE id = ? AND lifted_at IS NULL")
+                .params(by, Timestamp.from(now), said(grounds), id)
+                .update();
+        if (lifted == 0) {
+            boolean known = all().stream().anyMatch(it -> it.id().equals(id));
+            throw known ? StateMoved.slip("problem.hold-lifted") : new NotFound("problem.hold-not-found");
+        }
+        trail.record(TrailEntry.of(Stream.SYSTEM, "keeping.hold-lifted")
+                .with("hold", id.toString())
+                .with("grounds", said(grounds))
+                .with("settledAt", now.toString()));
+    }
+
+    private static String said(String grounds) {
+        if (grounds.isBlank()) {
+            throw new BadInput("problem.hold-without-grounds");
+        }
+        return grounds.strip();
+    }
+}

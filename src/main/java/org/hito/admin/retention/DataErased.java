@@ -1,0 +1,4 @@
+package org.hito.admin.retention;
+
+/** Data of a person are gone from here: whatever was prepared before and still lies somewhere has them. */
+public record DataErased() {}

@@ -1,0 +1,46 @@
+package org.hito.admin.retention;
+
+import java.time.LocalDate;
+import java.util.EnumMap;
+import java.util.Map;
+import org.hito.platform.CommunityCalendar;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Notes what went by itself because its time was over: of each kind the last day on which anything did. */
+@Component
+public class Departures {
+
+    /** @param number of mails, or of processes whose steps moved into less room */
+    public record LastGone(LocalDate day, long number) {}
+
+    private final JdbcClient jdbc;
+    private final CommunityCalendar calendar;
+
+    Departures(JdbcClient jdbc, CommunityCalendar calendar) {
+        this.jdbc = jdbc;
+        this.calendar = calendar;
+    }
+
+    public void note(StoredKind kind, int number) {
+        if (number > 0) {
+            jdbc.sql(
+                            """
+                            INSERT INTO keeping_gone AS g (kind, day, number) VALUES (?, ?, ?) ON CONFLICT (kind) DO UPDATE
+                            SET day = excluded.day, number = excluded.number + CASE WHEN g.day = excluded.day THEN g.number ELSE 0 END
+                            """)
+                    .params(kind.name(), calendar.today(), number)
+                    .update();
+        }
+    }
+
+    Map<StoredKind, LastGone> last() {
+        Map<StoredKind, LastGone> last = new EnumMap<>(StoredKind.class);
+        jdbc.sql("SELECT kind, day, number FROM keeping_gone").query(row -> {
+            last.put(
+                    StoredKind.valueOf(row.getString("kind")),
+                    new LastGone(row.getObject("day", LocalDate.class), row.getLong("number")));
+        });
+        return last;
+    }
+}

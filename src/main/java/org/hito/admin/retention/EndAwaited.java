@@ -1,0 +1,30 @@
+package org.hito.admin.retention;
+
+import java.util.List;
+import java.util.Map;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
+import org.springframework.stereotype.Component;
+
+/** Tells administrators, on their start page, of data whose time is over. */
+@Component
+class EndAwaited implements AwaitedActs {
+
+    private final KeepingOverview overview;
+    private final People people;
+
+    EndAwaited(KeepingOverview overview, People people) {
+        this.overview = overview;
+        this.people = people;
+    }
+
+    @Override
+    public List<AwaitedAct> mine() {
+        int due = people.current().has(Role.ADMINISTRATOR) ? overview.due().size() : 0;
+        return due == 0
+                ? List.of()
+                : List.of(new AwaitedAct("keeping.due.awaited", Map.of("count", String.valueOf(due)), "/retention"));
+    }
+}

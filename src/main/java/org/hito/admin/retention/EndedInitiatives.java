@@ -1,0 +1,39 @@
+package org.hito.admin.retention;
+
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Objects;
+import org.hito.admin.retention.ErasablePeople.Due;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Initiatives that are closed, and in which nothing has happened for so long that law asks for nothing of them any more. */
+@Component
+class EndedInitiatives {
+
+    private final JdbcClient jdbc;
+
+    EndedInitiatives(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    List<Due> due(Instant now) {
+        int years = Objects.requireNonNull(KeptFor.WORK.years());
+        return jdbc.sql(
+                        """
+                        SELECT i.id, i.name, e.at AS since FROM initiative i
+                          JOIN audit_stream s ON s.name = 'initiative:' || i.id JOIN audit_entry e ON e.stream = s.name AND e.seq = s.seq
+                        WHERE i.status = 'CLOSED' AND e.at < ? ORDER BY since, i.id
+                        """)
+                .param(Timestamp.from(
+                        now.atOffset(ZoneOffset.UTC).minusYears(years).toInstant()))
+                .query((row, n) -> new Due(
+                        KeptFor.WORK,
+                        row.getString("name"),
+                        row.getTimestamp("since").toInstant(),
+                        "/initiatives/" + row.getString("id")))
+                .list();
+    }
+}

@@ -1,0 +1,223 @@
+package org.hito.admin.retention;
+
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.admin.retention.ErasablePeople.Known;
+import org.hito.admin.retention.WordsOfPerson.Verdict;
+import org.hito.audit.EraseValues;
+import org.hito.audit.ErasedWords;
+import org.hito.audit.Stream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.NotFound;
+import org.hito.platform.StateMoved;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Erases what is known of a person: in the tables, in what they said before, in drafts and mails, and value by value in the trail. What is
+ * sealed, and what law has kept, stays. Who may is asked by the caller.
+ */
+@Component
+public class Erasure {
+
+    /** Where something was found; its words are {@code keeping.place.<NAME>}. */
+    public enum Place {
+        HISTORIES,
+        RECORDS,
+        EARLIER,
+        DRAFTS,
+        MAILS,
+        DECISIONS,
+        MONEY,
+        SEALED;
+
+        boolean stays() {
+            return ordinal() >= DECISIONS.ordinal();
+        }
+
+        /** For some years, and not as long as it is there. */
+        boolean keptByLaw() {
+            return this == DECISIONS || this == MONEY;
+        }
+
+        static Place of(String table, boolean past, boolean sealed) {
+            return KeptFor.DECISIONS.hasTable(table)
+                    ? DECISIONS
+                    : KeptFor.MONEY.hasTable(table)
+                            ? MONEY
+                            : sealed
+                                    ? SEALED
+                                    : past
+                                            ? EARLIER
+                                            : table.startsWith("notification_")
+                                                    ? MAILS
+                                                    : table.endsWith("_draft") ? DRAFTS : RECORDS;
+        }
+    }
+
+    /** @param count rows, or entries of the trail */
+    public record Found(Place place, long count) {}
+
+    /** Why a word stays in texts; its words are {@code keeping.erasure.shared.<NAME>}. */
+    public enum Why {
+        /** Another person, contact or organisation has the same words in their name. */
+        OTHERS,
+        /** Given names alone. */
+        GIVEN,
+        /** A single word. */
+        PLAIN
+    }
+
+    public record Shared(String word, Why why) {}
+
+    /**
+     * What would be erased.
+     *
+     * @param words by which it is looked for; they go wherever they do not stay
+     * @param shared how many words could mean somebody else, so they stay in texts
+     * @param sharedWords which ones, and why
+     * @param acts decisions and payments whose records keep the name
+     * @param holds that stop all of it
+     */
+    public record Outlook(
+            List<String> words,
+            int shared,
+            List<Shared> sharedWords,
+            long acts,
+            List<Found> going,
+            List<Found> staying,
+            List<Hold> holds) {
+
+        /** Words that stay for the same reason. */
+        public Map<Why, List<String>> sharedByReason() {
+            return sharedWords.stream()
+                    .collect(Collectors.groupingBy(
+                            Shared::why,
+                            () -> new EnumMap<>(Why.class),
+                            Collectors.mapping(Shared::word, Collectors.toList())));
+        }
+
+        /** For whoever may not read who the person is. */
+        public Outlook withoutWords() {
+            return new Outlook(List.of(), shared, List.of(), acts, going, staying, holds);
+        }
+    }
+
+    private final ObjectProvider<ErasablePeople> people;
+    private final WordsOfPerson words;
+    private final TracesOfPerson traces;
+    private final EraseValues values;
+    private final CaseHolds holds;
+    private final ErasureLog log;
+    private final JdbcClient jdbc;
+    private final Trail trail;
+    private final CommunityCalendar calendar;
+    private final Clock clock;
+    private final ApplicationEventPublisher events;
+
+    Erasure(
+            ObjectProvider<ErasablePeople> people,
+            WordsOfPerson words,
+            TracesOfPerson traces,
+            EraseValues values,
+            CaseHolds holds,
+            ErasureLog log,
+            JdbcClient jdbc,
+            Trail trail,
+            CommunityCalendar calendar,
+            Clock clock,
+            ApplicationEventPublisher events) {
+        this.people = people;
+        this.words = words;
+        this.traces = traces;
+        this.values = values;
+        this.holds = holds;
+        this.log = log;
+        this.jdbc = jdbc;
+        this.trail = trail;
+        this.calendar = calendar;
+        this.clock = clock;
+        this.events = events;
+    }
+
+    @Transactional(readOnly = true)
+    public Outlook look(String kind, UUID id) {
+        Known known = known(kind, id);
+        Verdict verdict = words.of(known);
+        List<Found> going = new ArrayList<>();
+        List<Found> staying = new ArrayList<>();
+        traces.of(erased(known, verdict, ""))
+                .forEach(it -> (it.place().stays() ? staying : going).add(new Found(it.place(), it.count())));
+        return new Outlook(
+                verdict.going(),
+                verdict.shared().size(),
+                verdict.shared(),
+                verdict.acts(),
+                going,
+                staying,
+                holds.on(known.own()));
+    }
+
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void erase(String kind, UUID id, Ground ground) {
+        Known known = known(kind, id);
+        if (!holds.on(known.own()).isEmpty()) {
+            throw new StateMoved(
+                    "problem.erasure-on-hold", holds.on(known.own()).get(0).grounds());
+        }
+        Verdict verdict = words.of(known);
+        String mark = ErasedWords.MARK + calendar.today() + ": " + ground.mark() + "]";
+        ErasedWords erased = erased(known, verdict, mark);
+        TrailEntry entry = TrailEntry.of(Stream.SYSTEM, "keeping.data-erased")
+                .with(kind, id.toString())
+                .with("ground", ground.name())
+                .with("acts", verdict.acts());
+        TrailEntry account = ErasureAccount.in(entry, verdict, traces.of(erased), calendar);
+        of(kind).forget(id, verdict.acts() > 0 ? null : mark);
+        trail.record(account);
+        values.erase(erased, KeptFor.stayingEvents(), why(kind, id, ground));
+        if (!erased.none()) {
+            jdbc.sql("SELECT keeping_erase(?, ?, ?)")
+                    .params(erased.inDatabase(), mark, KeptFor.stayingTables())
+                    .query((row, n) -> n)
+                    .list();
+        }
+        log.add(new ErasureLog.Line(kind, id, ground, clock.instant()));
+        events.publishEvent(new DataErased());
+    }
+
+    private static ErasedWords erased(Known known, Verdict verdict, String mark) {
+        return new ErasedWords(verdict.going(), mark).andAccount(known.reached(), known.own());
+    }
+
+    private static Map<String, String> why(String kind, UUID id, Ground ground) {
+        Map<String, String> why = new LinkedHashMap<>();
+        why.put(kind, id.toString());
+        why.put("ground", ground.name());
+        return why;
+    }
+
+    boolean isLeft(String kind, UUID id) {
+        return of(kind).find(id).isPresent();
+    }
+
+    private Known known(String kind, UUID id) {
+        return of(kind).find(id).orElseThrow(() -> new NotFound("problem.nothing-to-erase"));
+    }
+
+    private ErasablePeople of(String kind) {
+        return people.stream().filter(it -> it.kind().equals(kind)).findFirst().orElseThrow();
+    }
+}

@@ -1,0 +1,64 @@
+package org.hito.admin.retention;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.hito.admin.retention.Erasure.Place;
+import org.hito.admin.retention.TracesOfPerson.Trace;
+import org.hito.admin.retention.WordsOfPerson.Verdict;
+import org.hito.audit.TrailEntry;
+import org.hito.platform.CommunityCalendar;
+
+/** Tells in the entry of an erasure what went and what stays, how much of it, why and until when: afterwards nothing else can. */
+final class ErasureAccount {
+
+    private static final Map<Place, String> KEYS = Map.of(
+            Place.HISTORIES, "inHistories",
+            Place.RECORDS, "inRecords",
+            Place.EARLIER, "inEarlier",
+            Place.DRAFTS, "inDrafts",
+            Place.MAILS, "inMails",
+            Place.DECISIONS, "inDecisions",
+            Place.MONEY, "inMoney",
+            Place.SEALED, "inSealed");
+
+    private ErasureAccount() {}
+
+    static TrailEntry in(TrailEntry entry, Verdict verdict, List<Trace> traces, CommunityCalendar calendar) {
+        Map<String, Object> gone = counted(traces, false);
+        gone.put("aboutPerson", verdict.acts() > 0 ? "keeping.erasure.own" : "keeping.erasure.all");
+        Map<String, Object> stays = counted(traces, true);
+        if (verdict.acts() > 0) {
+            stays.put("fullName", Map.of("key", "keeping.erasure.acts", "arguments", List.of(verdict.acts())));
+        }
+        if (!verdict.shared().isEmpty()) {
+            stays.put("similar", verdict.shared().size());
+        }
+        List<Trace> kept = traces.stream().filter(it -> it.place().keptByLaw()).toList();
+        if (verdict.acts() > 0 || !kept.isEmpty()) {
+            stays.put("why", "keeping.why.DECISIONS");
+            stays.put("until", until(verdict, kept, calendar).toString());
+        }
+        return entry.with("gone", gone).with("stays", stays.isEmpty() ? null : stays);
+    }
+
+    private static Map<String, Object> counted(List<Trace> traces, boolean staying) {
+        Map<String, Object> counted = new TreeMap<>();
+        traces.stream()
+                .filter(it -> it.place().stays() == staying)
+                .forEach(it -> counted.put(Objects.requireNonNull(KEYS.get(it.place())), it.count()));
+        return counted;
+    }
+
+    /** The last of it; what no entry dates was there today at the latest. */
+    private static LocalDate until(Verdict verdict, List<Trace> kept, CommunityCalendar calendar) {
+        return Stream.concat(Stream.ofNullable(verdict.lastAct()), kept.stream().map(Trace::last))
+                .map(it -> it == null ? calendar.today() : calendar.dayOf(it))
+                .max(LocalDate::compareTo)
+                .orElseThrow()
+                .plusYears(Objects.requireNonNull(KeptFor.DECISIONS.years()));
+    }
+}

@@ -1,0 +1,69 @@
+package org.hito.admin.retention;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Notes outside the database whose data were erased, by id only: a database that is restored from before does not know it. */
+@Component
+class ErasureLog {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ErasureLog.class);
+
+    /** @param kind of {@link ErasablePeople} */
+    record Line(String kind, UUID id, Ground ground, Instant at) {
+
+        boolean same(Line other) {
+            return kind.equals(other.kind) && id.equals(other.id);
+        }
+    }
+
+    private final Path file;
+    private final JsonMapper json;
+
+    ErasureLog(@Value("${hito.data-dir:./data}") Path data, JsonMapper json) {
+        this.file = data.toAbsolutePath().normalize().resolve("erasures.jsonl");
+        this.json = json;
+    }
+
+    /** Once the running transaction has committed. */
+    void add(Line line) {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                write(line);
+            }
+        });
+    }
+
+    private synchronized void write(Line line) {
+        try {
+            Files.createDirectories(file.getParent());
+            Files.writeString(
+                    file, json.writeValueAsString(line) + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            LOG.error(
+                    "{} does not know that the data of {} {} were erased: add it by hand", file, line.kind, line.id, e);
+        }
+    }
+
+    List<Line> read() throws IOException {
+        return Files.exists(file)
+                ? Files.readAllLines(file).stream()
+                        .filter(it -> !it.isBlank())
+                        .map(it -> json.readValue(it, Line.class))
+                        .toList()
+                : List.of();
+    }
+}

@@ -1,0 +1,21 @@
+package org.hito.admin.retention;
+
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stops erasing for a case.
+ *
+ * @param about a person or contact, or null for everything
+ * @param grounds which case
+ */
+public record Hold(
+        UUID id,
+        @Nullable UUID about,
+        String grounds,
+        UUID setBy,
+        Instant setAt,
+        @Nullable UUID liftedBy,
+        @Nullable Instant liftedAt,
+        @Nullable String liftedFor) {}

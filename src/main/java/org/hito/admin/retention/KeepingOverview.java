@@ -1,0 +1,82 @@
+package org.hito.admin.retention;
+
+import java.time.Clock;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.hito.admin.retention.ErasablePeople.Due;
+import org.hito.admin.retention.ErasablePeople.Met;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.platform.NotAllowed;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/** What auditors and administrators see of how long things are kept. */
+@Component
+public class KeepingOverview {
+
+    /** Of each kind of people; who has more of one name writes more of it. */
+    private static final int MOST = 20;
+
+    private final ObjectProvider<ErasablePeople> erasable;
+    private final EndedInitiatives initiatives;
+    private final CaseHolds holds;
+    private final StandingErasures erasures;
+    private final People people;
+    private final Clock clock;
+
+    KeepingOverview(
+            ObjectProvider<ErasablePeople> erasable,
+            EndedInitiatives initiatives,
+            CaseHolds holds,
+            StandingErasures erasures,
+            People people,
+            Clock clock) {
+        this.erasable = erasable;
+        this.initiatives = initiatives;
+        this.holds = holds;
+        this.erasures = erasures;
+        this.people = people;
+        this.clock = clock;
+    }
+
+    static void reader(People people) {
+        PersonView reader = people.current();
+        if (!reader.has(Role.ADMINISTRATOR) && !reader.has(Role.AUDITOR)) {
+            throw new NotAllowed("problem.administrators-only");
+        }
+    }
+
+    /** Whose time is over, the longest first; nothing of it goes by itself. */
+    public List<Due> due() {
+        reader(people);
+        return Stream.concat(
+                        initiatives.due(clock.instant()).stream(),
+                        erasable.stream().flatMap(it -> it.due(clock.instant()).stream()))
+                .sorted(Comparator.comparing(Due::since))
+                .toList();
+    }
+
+    /** Whoever asks for an erasure gives a name or an address; only who may erase looks people up by it. */
+    public List<Met> met(String words) {
+        people.require(Role.ADMINISTRATOR);
+        String pattern = "%" + words.strip().replaceAll("[\\\\%_]", "\\\\$0") + "%";
+        return words.isBlank()
+                ? List.of()
+                : erasable.stream()
+                        .flatMap(it -> it.met(pattern, MOST).stream())
+                        .toList();
+    }
+
+    public List<Hold> holds() {
+        reader(people);
+        return holds.all();
+    }
+
+    public List<StandingErasures.Erased> erased() {
+        reader(people);
+        return erasures.inTrail();
+    }
+}

@@ -1,0 +1,45 @@
+package org.hito.admin.retention;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.hito.identity.People;
+import org.hito.platform.NotFound;
+import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskNames;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * What waits for a person alone, told to whoever closes accounts. What it is about stays with those who work on it, as administrators do
+ * not see it.
+ */
+@Component("leftBehind")
+public class LeftBehind {
+
+    private static final int MOST = 30;
+
+    /** @param due when it should be done, or null */
+    public record Waiting(String name, @Nullable Instant due) {}
+
+    private final InboxTasks tasks;
+    private final TaskNames names;
+    private final People people;
+
+    LeftBehind(InboxTasks tasks, TaskNames names, People people) {
+        this.tasks = tasks;
+        this.names = names;
+        this.people = people;
+    }
+
+    /** The first ones by their day. */
+    public List<Waiting> by(UUID person) {
+        KeepingOverview.reader(people);
+        UUID known = people.find(person)
+                .orElseThrow(() -> new NotFound("problem.person-not-found"))
+                .id();
+        return tasks.onlyFor(known, MOST).stream()
+                .map(it -> new Waiting(names.of(it), it.due()))
+                .toList();
+    }
+}

@@ -1,0 +1,60 @@
+package org.hito.admin.retention;
+
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.hito.admin.retention.Erasure.Place;
+import org.hito.audit.EraseValues;
+import org.hito.audit.ErasedWords;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Finds where words of a person stand: in the trail and in the tables, those that law has kept too. */
+@Component
+class TracesOfPerson {
+
+    private final EraseValues values;
+    private final JdbcClient jdbc;
+
+    TracesOfPerson(EraseValues values, JdbcClient jdbc) {
+        this.values = values;
+        this.jdbc = jdbc;
+    }
+
+    /**
+     * @param count rows, or entries of the trail
+     * @param last when the newest entry was written, or null where only tables have the words
+     */
+    record Trace(Place place, long count, @Nullable Instant last) {
+
+        private Trace and(Trace other) {
+            boolean later = last == null || other.last != null && other.last.isAfter(last);
+            return new Trace(place, count + other.count, later ? other.last : last);
+        }
+    }
+
+    /** One of each place. */
+    List<Trace> of(ErasedWords words) {
+        Map<Place, Trace> found = new EnumMap<>(Place.class);
+        values.find(words, List.of()).forEach(it -> add(found, new Trace(place(it.event()), 1, it.at())));
+        if (!words.none()) {
+            jdbc.sql("SELECT * FROM keeping_look(?)").param(words.inDatabase()).query(row -> {
+                Place place = Place.of(row.getString("name"), row.getBoolean("past"), row.getBoolean("sealed"));
+                add(found, new Trace(place, row.getLong("counted"), null));
+            });
+        }
+        return List.copyOf(found.values());
+    }
+
+    private static void add(Map<Place, Trace> found, Trace one) {
+        found.merge(one.place, one, Trace::and);
+    }
+
+    private static Place place(String event) {
+        return KeptFor.stayingEvents().stream().noneMatch(event::startsWith)
+                ? Place.HISTORIES
+                : KeptFor.MONEY.hasEvent(event) ? Place.MONEY : Place.DECISIONS;
+    }
+}

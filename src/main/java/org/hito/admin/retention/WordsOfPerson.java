@@ -1,0 +1,129 @@
+package org.hito.admin.retention;
+
+import java.sql.Timestamp;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.admin.retention.ErasablePeople.Known;
+import org.hito.admin.retention.Erasure.Shared;
+import org.hito.admin.retention.Erasure.Why;
+import org.hito.admin.retention.FormsOfName.Form;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Tells which words of a person can go from everywhere: none that could mean somebody else, and no name that the law has kept. */
+@Component
+class WordsOfPerson {
+
+    private final JdbcClient jdbc;
+    private final Clock clock;
+
+    WordsOfPerson(JdbcClient jdbc, Clock clock) {
+        this.jdbc = jdbc;
+        this.clock = clock;
+    }
+
+    /**
+     * @param going they are erased wherever nothing is sealed
+     * @param shared they could mean somebody else, so they stay in texts
+     * @param acts decisions and payments that the person took part in: their records keep the name
+     * @param lastAct when the last of them was, or null without any
+     */
+    record Verdict(List<String> going, List<Shared> shared, long acts, @Nullable Instant lastAct) {}
+
+    private record Acts(long count, @Nullable Instant last) {}
+
+    Verdict of(Known known) {
+        Acts acts = acts(known.own());
+        List<String> going = new ArrayList<>();
+        List<Shared> shared = new ArrayList<>();
+        if (known.name() != null && !known.name().isBlank() && acts.count == 0) {
+            List<String> others = namesOfOthers(known.own());
+            Stream.concat(Stream.of(new Form(known.name(), false)), FormsOfName.of(known.name()).stream())
+                    .forEach(it -> sort(it.words(), why(it, others), going, shared));
+        }
+        known.reached().stream()
+                .filter(it -> !it.isBlank())
+                .forEach(it -> sort(
+                        it,
+                        !isTelling(it) ? Why.PLAIN : isOfOthers(it, known.own()) ? Why.OTHERS : null,
+                        going,
+                        shared));
+        return new Verdict(List.copyOf(going), List.copyOf(shared), acts.count, acts.last);
+    }
+
+    private static void sort(String word, @Nullable Why stays, List<String> going, List<Shared> shared) {
+        if (stays == null) {
+            going.add(word);
+        } else {
+            shared.add(new Shared(word, stays));
+        }
+    }
+
+    private static @Nullable Why why(Form form, List<String> others) {
+        return !isTelling(form.words())
+                ? Why.PLAIN
+                : form.given()
+                        ? Why.GIVEN
+                        : others.stream().anyMatch(it -> FormsOfName.fits(form.words(), it)) ? Why.OTHERS : null;
+    }
+
+    /** One plain word alone could be anybody, and anything. */
+    private static boolean isTelling(String word) {
+        return word.strip().matches(".*\\S[\\s@._+-].*\\S|\\d{7,}");
+    }
+
+    private List<String> namesOfOthers(List<UUID> own) {
+        return jdbc.sql(
+                        """
+                        SELECT display_name FROM person WHERE id <> ALL (:own)
+                        UNION SELECT name FROM organisation
+                        UNION SELECT coalesce(audit_readable(data) ->> 'name', '') FROM actor_contact_value WHERE contact <> ALL (:own)
+                        """)
+                .param("own", own.toArray(UUID[]::new))
+                .query(String.class)
+                .list();
+    }
+
+    private boolean isOfOthers(String word, List<UUID> own) {
+        return jdbc.sql(
+                        """
+                        SELECT EXISTS (SELECT 1 FROM person WHERE id <> ALL (:own) AND lower(:word) IN (lower(display_name), lower(email)))
+                          OR EXISTS (SELECT 1 FROM organisation WHERE lower(name) = lower(:word))
+                          OR EXISTS (SELECT 1 FROM actor_contact_value v WHERE contact <> ALL (:own)
+                            AND lower(:word) IN (lower(audit_readable(data) ->> 'name'), lower(audit_readable(data) ->> 'mail'), audit_readable(data) ->> 'phone'))
+                        """)
+                .param("own", own.toArray(UUID[]::new))
+                .param("word", word.strip())
+                .query(Boolean.class)
+                .single();
+    }
+
+    private Acts acts(List<UUID> own) {
+        int years = Objects.requireNonNull(KeptFor.DECISIONS.years());
+        return jdbc.sql(
+                        """
+                        SELECT count(*), max(e.at) FROM audit_entry e LEFT JOIN audit_value v USING (stream, seq)
+                        WHERE EXISTS (SELECT 1 FROM unnest(:staying) kept WHERE starts_with(e.event, kept)) AND e.at > :since
+                          AND (e.actor = ANY (:own) OR EXISTS (SELECT 1 FROM unnest(:own) id WHERE position(id::text IN v.data) > 0))
+                        """)
+                .param("staying", KeptFor.stayingEvents().toArray(String[]::new))
+                .param("own", own.toArray(UUID[]::new))
+                .param(
+                        "since",
+                        Timestamp.from(clock.instant()
+                                .atOffset(ZoneOffset.UTC)
+                                .minusYears(years)
+                                .toInstant()))
+                .query((row, n) -> new Acts(
+                        row.getLong(1),
+                        row.getTimestamp(2) == null ? null : row.getTimestamp(2).toInstant()))
+                .single();
+    }
+}

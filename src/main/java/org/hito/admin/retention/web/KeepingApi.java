@@ -1,0 +1,139 @@
+package org.hito.admin.retention.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.admin.retention.CaseHolds;
+import org.hito.admin.retention.ErasablePeople.Due;
+import org.hito.admin.retention.Erasure;
+import org.hito.admin.retention.Ground;
+import org.hito.admin.retention.Hold;
+import org.hito.admin.retention.KeepingOverview;
+import org.hito.admin.retention.KeptFor;
+import org.hito.admin.retention.LeftBehind;
+import org.hito.admin.retention.PersonErasure;
+import org.hito.admin.retention.StandingErasures.Erased;
+import org.hito.admin.retention.StoredRoom;
+import org.hito.admin.retention.StoredRoom.Stored;
+import org.hito.platform.Ids;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/** How long things are kept, for auditors and administrators; only these change anything. */
+@RestController
+class KeepingApi {
+
+    private final KeepingOverview overview;
+    private final PersonErasure erasure;
+    private final CaseHolds holds;
+    private final StoredRoom room;
+    private final LeftBehind left;
+
+    KeepingApi(KeepingOverview overview, PersonErasure erasure, CaseHolds holds, StoredRoom room, LeftBehind left) {
+        this.left = left;
+        this.overview = overview;
+        this.erasure = erasure;
+        this.holds = holds;
+        this.room = room;
+    }
+
+    /** @param years after their matter has ended, or null where no number tells it */
+    record Kept(KeptFor name, @Nullable Integer years) {}
+
+    record Retention(
+            List<Kept> classes, List<Overdue> due, List<Standing> holds, List<Gone> erased, List<Stored> stored) {}
+
+    record Overdue(KeptFor kept, String name, Instant since, String path) {}
+
+    /** @param about the person or contact, or null for everything */
+    record Standing(UUID id, @Nullable UUID about, String grounds, Instant setAt, @Nullable Instant liftedAt) {}
+
+    /**
+     * @param entry number in the system's history, which tells what went and what stays
+     * @param until when law has nothing of it kept any more, or null
+     */
+    record Gone(String kind, UUID id, Ground ground, Instant at, long entry, @Nullable LocalDate until) {}
+
+    @GetMapping("/api/retention")
+    @Operation(
+            summary =
+                    "How long each class of things is kept, whose time is over, holds, what was erased, and how much room all takes")
+    Retention show() {
+        return new Retention(
+                Arrays.stream(KeptFor.values())
+                        .map(it -> new Kept(it, it.years()))
+                        .toList(),
+                overview.due().stream().map(KeepingApi::overdue).toList(),
+                overview.holds().stream().map(KeepingApi::standing).toList(),
+                overview.erased().stream().map(KeepingApi::gone).toList(),
+                room.all());
+    }
+
+    private static Overdue overdue(Due it) {
+        return new Overdue(it.kept(), it.name(), it.since(), it.path());
+    }
+
+    private static Standing standing(Hold it) {
+        return new Standing(it.id(), it.about(), it.grounds(), it.setAt(), it.liftedAt());
+    }
+
+    private static Gone gone(Erased it) {
+        return new Gone(it.kind(), it.id(), it.ground(), it.at(), it.entry(), it.until());
+    }
+
+    record NewHold(@Nullable UUID about, @Nullable String grounds) {}
+
+    record MadeHold(UUID id) {}
+
+    record Lifting(@Nullable String grounds) {}
+
+    @PostMapping("/api/retention/holds")
+    @ResponseStatus(HttpStatus.CREATED)
+    @Operation(summary = "Stops erasing for a case: of one person or contact, or of everything")
+    MadeHold hold(@RequestBody NewHold sent) {
+        return new MadeHold(holds.set(sent.about, Objects.requireNonNullElse(sent.grounds, "")));
+    }
+
+    @PostMapping("/api/retention/holds/{id}/lift")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void lift(@PathVariable String id, @RequestBody Lifting sent) {
+        holds.lift(Ids.of(id, "problem.hold-not-found"), Objects.requireNonNullElse(sent.grounds, ""));
+    }
+
+    /** @param ground the person's request, unless another one is named */
+    record Reason(@Schema(implementation = Ground.class) @Nullable String ground) {}
+
+    @GetMapping("/api/people/{id}/waiting")
+    @Operation(summary = "What waits for a person and for nobody else: it stays undone once the account is closed")
+    List<LeftBehind.Waiting> waiting(@PathVariable String id) {
+        return left.by(of(id));
+    }
+
+    @GetMapping("/api/people/{id}/erasure")
+    @Operation(summary = "What would be erased of a person, and what stays")
+    Erasure.Outlook look(@PathVariable String id) {
+        return erasure.look(of(id));
+    }
+
+    @PostMapping("/api/people/{id}/erasure")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    @Operation(summary = "Erases what is known of a person, except what law has kept; it cannot be undone")
+    void erase(@PathVariable String id, @RequestBody Reason sent) {
+        erasure.erase(of(id), Ground.of(sent.ground));
+    }
+
+    private static UUID of(String id) {
+        return Ids.of(id, "problem.person-not-found");
+    }
+}

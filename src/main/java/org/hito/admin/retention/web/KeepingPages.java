@@ -1,0 +1,151 @@
+package org.hito.admin.retention.web;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.admin.retention.CaseHolds;
+import org.hito.admin.retention.Ground;
+import org.hito.admin.retention.KeepingOverview;
+import org.hito.admin.retention.KeptFor;
+import org.hito.admin.retention.LeftBehind;
+import org.hito.admin.retention.MailsKept;
+import org.hito.admin.retention.PersonErasure;
+import org.hito.admin.retention.StoredRoom;
+import org.hito.admin.retention.StoredRoom.Stored;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.platform.Ids;
+import org.hito.platform.ProblemException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** How long things are kept, for auditors and administrators, and the erasing of a person's data. */
+@Controller
+class KeepingPages {
+
+    private static final String PAGE = "redirect:/retention";
+
+    private final KeepingOverview overview;
+    private final PersonErasure erasure;
+    private final CaseHolds holds;
+    private final People people;
+    private final MailsKept mails;
+    private final StoredRoom room;
+    private final LeftBehind left;
+
+    KeepingPages(
+            KeepingOverview overview,
+            PersonErasure erasure,
+            CaseHolds holds,
+            People people,
+            MailsKept mails,
+            StoredRoom room,
+            LeftBehind left) {
+        this.left = left;
+        this.overview = overview;
+        this.erasure = erasure;
+        this.holds = holds;
+        this.people = people;
+        this.mails = mails;
+        this.room = room;
+    }
+
+    @GetMapping("/retention")
+    String show(@RequestParam(defaultValue = "") String q, Model model) {
+        model.addAttribute("due", overview.due());
+        model.addAttribute("holds", overview.holds());
+        model.addAttribute(
+                "names",
+                people.all(Stream.concat(
+                                overview.holds().stream().flatMap(it -> Stream.of(it.setBy(), it.about())),
+                                overview.erased().stream().flatMap(it -> Stream.of(it.by(), it.id())))
+                        .filter(Objects::nonNull)
+                        .toList()));
+        model.addAttribute("erased", overview.erased());
+        model.addAttribute("classes", KeptFor.values());
+        model.addAttribute("mailDays", mails.days());
+        List<Stored> stored = room.all();
+        model.addAttribute("stored", stored);
+        model.addAttribute(
+                "mostStored", stored.stream().mapToLong(Stored::bytes).max().orElseThrow());
+        model.addAttribute("audits", people.current().has(Role.AUDITOR));
+        boolean mayChange = people.current().has(Role.ADMINISTRATOR);
+        model.addAttribute("mayChange", mayChange);
+        model.addAttribute("q", q);
+        model.addAttribute("met", mayChange ? overview.met(q) : List.of());
+        return "keeping/retention";
+    }
+
+    @PostMapping("/retention/holds")
+    String hold(
+            @RequestParam @Nullable UUID about,
+            @RequestParam(defaultValue = "") String grounds,
+            RedirectAttributes flash) {
+        holds.set(about, grounds);
+        flash.addFlashAttribute("notice", "keeping.hold.set");
+        return PAGE;
+    }
+
+    @PostMapping("/retention/holds/{id}/lift")
+    String lift(@PathVariable String id, @RequestParam(defaultValue = "") String grounds, RedirectAttributes flash) {
+        holds.lift(Ids.of(id, "problem.hold-not-found"), grounds);
+        flash.addFlashAttribute("notice", "keeping.hold.lifted");
+        return PAGE;
+    }
+
+    /** Whoever reloads the answer to one of these comes back to the page. */
+    @GetMapping({"/retention/holds", "/retention/holds/{id}/lift"})
+    String back() {
+        return PAGE;
+    }
+
+    /** @param whole with what was found, which takes the longer the more was ever written: the page asks for it once it stands */
+    @GetMapping("/people/{id}/erasure")
+    String person(@PathVariable String id, @RequestParam(defaultValue = "false") boolean whole, Model model) {
+        UUID person = of(id);
+        Optional<Long> told = erasure.told(person);
+        if (told.isPresent()) {
+            return PAGE + "#erasure-" + told.get();
+        }
+        Optional<ProblemException> hindrance = erasure.leave(person).refused();
+        PersonView view = erasure.person(person);
+        model.addAttribute("name", view.displayName());
+        model.addAttribute("about", person);
+        model.addAttribute("back", "/people/" + person);
+        model.addAttribute("send", "/people/" + person + "/erasure");
+        model.addAttribute("look", "/people/" + person + "/erasure");
+        model.addAttribute("left", left.by(person));
+        model.addAttribute("enters", view.enabled());
+        model.addAttribute("roles", view.roles().stream().sorted().toList());
+        model.addAttribute("outlook", whole ? erasure.look(person) : null);
+        model.addAttribute("grounds", Ground.values());
+        model.addAttribute(
+                "hindrance", hindrance.map(ProblemException::getMessage).orElse(null));
+        model.addAttribute("mayHold", people.current().has(Role.ADMINISTRATOR));
+        return "keeping/erasure";
+    }
+
+    @PostMapping("/people/{id}/erasure")
+    String erase(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String ground,
+            RedirectAttributes flash) {
+        UUID person = of(id);
+        erasure.erase(person, Ground.of(ground));
+        flash.addFlashAttribute("notice", "keeping.erased");
+        return "redirect:/people/" + person;
+    }
+
+    private static UUID of(String id) {
+        return Ids.of(id, "problem.person-not-found");
+    }
+}

@@ -1,0 +1,53 @@
+package org.hito.admin.setup;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.hito.audit.CheckpointMade;
+import org.hito.identity.DemoProfile;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.stereotype.Component;
+
+/** Checks that a real installation is set up to make backups and to send its checkpoints somewhere else. */
+@Component
+class DataSafety {
+
+    private final List<Warning> warnings = new ArrayList<>();
+
+    /** @param externalBackup the operator says that another instance or another tool makes the backups */
+    DataSafety(
+            DemoProfile demo,
+            @Value("${hito.backup.folder:}") String backupFolder,
+            @Value("${hito.backup.external:false}") boolean externalBackup,
+            @Value("${hito.checkpoints.copies:}") List<String> copies,
+            @Value("${hito.data-dir:./data}") Path data,
+            @Value("${spring.mail.host:}") String mailHost) {
+        if (demo.on()) {
+            return;
+        }
+        if (backupFolder.isBlank() && !externalBackup) {
+            warnings.add(new Warning("no-backup"));
+        }
+        if (copies.stream().map(String::strip).noneMatch(it -> isOutside(it, data, !mailHost.isBlank()))) {
+            warnings.add(new Warning("no-checkpoint-copy"));
+        }
+    }
+
+    List<Warning> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    private static boolean isOutside(String target, Path data, boolean sendsMail) {
+        if (CheckpointMade.isMail(target)) {
+            return sendsMail;
+        }
+        if (target.startsWith("http://") || target.startsWith("https://")) {
+            return true;
+        }
+        return !target.isEmpty() && !absolute(Path.of(target)).startsWith(absolute(data));
+    }
+
+    private static Path absolute(Path path) {
+        return path.toAbsolutePath().normalize();
+    }
+}

@@ -1,0 +1,110 @@
+package org.hito.admin.setup;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.hito.audit.copy.CheckpointCopies;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.identity.provider.RoleRuleProblems;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.startup.UnknownSettings;
+import org.hito.platform.web.Phrases;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.context.MessageSource;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+/** Collects the setup warnings for the log, the administrator's start page and the page that explains them. */
+@Component
+public class SetupWarnings implements AwaitedActs {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SetupWarnings.class);
+
+    private final UnknownSettings unknown;
+    private final DataSafety safety;
+    private final CheckpointCopies copies;
+    private final RoleRuleProblems rules;
+    private final People people;
+    private final Phrases phrases;
+    private final MessageSource messages;
+
+    SetupWarnings(
+            UnknownSettings unknown,
+            DataSafety safety,
+            CheckpointCopies copies,
+            RoleRuleProblems rules,
+            People people,
+            Phrases phrases,
+            MessageSource messages) {
+        this.unknown = unknown;
+        this.safety = safety;
+        this.copies = copies;
+        this.rules = rules;
+        this.people = people;
+        this.phrases = phrases;
+        this.messages = messages;
+    }
+
+    /**
+     * @param kind a stable identifier for monitoring, such as {@code unknown-setting} or {@code no-backup}
+     * @param problem what is wrong, in the reader's language
+     * @param fix how to correct it, in the reader's language
+     */
+    public record SetupWarning(String kind, String problem, String fix) {}
+
+    /** For administrators and auditors. */
+    public List<SetupWarning> all() {
+        PersonView reader = people.current();
+        if (!reader.has(Role.ADMINISTRATOR) && !reader.has(Role.AUDITOR)) {
+            throw new NotAllowed("problem.administrators-only");
+        }
+        return current().stream()
+                .map(it -> new SetupWarning(
+                        it.kind(), phrases.say(it.key(), it.args()), phrases.say(it.key() + ".fix", it.args())))
+                .toList();
+    }
+
+    @Override
+    public List<AwaitedAct> mine() {
+        if (!people.current().has(Role.ADMINISTRATOR)) {
+            return List.of();
+        }
+        return current().stream()
+                .map(it -> new AwaitedAct(it.key(), it.args(), "/setup-warnings"))
+                .toList();
+    }
+
+    /** The other warnings are logged where they are found. */
+    @EventListener(ApplicationStartedEvent.class)
+    void logDataSafety() {
+        for (Warning warning : safety.warnings()) {
+            LOG.warn(
+                    "{}. {}",
+                    messages.getMessage(warning.key(), null, Locale.ENGLISH),
+                    messages.getMessage(warning.key() + ".fix", null, Locale.ENGLISH));
+        }
+    }
+
+    private List<Warning> current() {
+        List<Warning> all = new ArrayList<>();
+        unknown.all()
+                .forEach(it ->
+                        all.add(new Warning("unknown-setting", Map.of("setting", it.name(), "nearest", it.nearest()))));
+        all.addAll(safety.warnings());
+        for (CheckpointCopies.Failure it : copies.failures()) {
+            all.add(new Warning("checkpoint-copy-failed", Map.of("target", it.target(), "reason", it.reason())));
+        }
+        rules.withoutSingleTenant().forEach(it -> all.add(new Warning("no-single-tenant", Map.of("provider", it))));
+        rules.groupOverages()
+                .forEach(it -> all.add(new Warning(
+                        "group-overage", Map.of("provider", it.provider(), "people", String.join(", ", it.people())))));
+        return all;
+    }
+}

@@ -1,0 +1,198 @@
+package org.hito.admin.takeout;
+
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import javax.sql.DataSource;
+import org.hito.platform.database.StoredBytes;
+import org.hito.platform.web.Csv;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.RowCallbackHandler;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Writes all records and files as they stood at one moment, row by row, so that their number does not matter. */
+@Component
+class WriteTakeout {
+
+    private static final int ROWS_AT_ONCE = 500;
+    private static final String GUIDE = "takeout/README.md";
+    private static final String TRAIL =
+            """
+            SELECT e.stream, e.seq, e.at, e.actor_kind, e.actor, e.event, v.data::json AS data FROM audit_entry e
+            LEFT JOIN audit_value v ON v.stream = e.stream AND v.seq = e.seq ORDER BY e.stream, e.seq
+            """;
+
+    private final Records records;
+    private final JdbcTemplate rows;
+    private final TransactionTemplate snapshot;
+    private final JsonMapper json;
+
+    WriteTakeout(Records records, DataSource data, PlatformTransactionManager transactions, JsonMapper json) {
+        this.records = records;
+        this.json = json;
+        rows = new JdbcTemplate(data);
+        rows.setFetchSize(ROWS_AT_ONCE);
+        snapshot = new TransactionTemplate(transactions);
+        snapshot.setReadOnly(true);
+        snapshot.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+    }
+
+    /** @param percent hears how much is written */
+    void to(OutputStream out, IntConsumer percent) throws IOException {
+        try (ZipOutputStream zip = new ZipOutputStream(new Left(out), StandardCharsets.UTF_8)) {
+            snapshot.executeWithoutResult(status -> {
+                try {
+                    all(zip, percent);
+                } catch (IOException gone) {
+                    throw new UncheckedIOException(gone);
+                }
+            });
+        } catch (UncheckedIOException gone) {
+            throw gone.getCause();
+        }
+    }
+
+    private void all(ZipOutputStream zip, IntConsumer percent) throws IOException {
+        List<Records.Kind> kinds = records.kinds();
+        int files = Objects.requireNonNull(rows.queryForObject("SELECT count(*) FROM document", Integer.class));
+        int steps = kinds.size() + 1 + files;
+        int done = 0;
+        begin(zip, "README.md");
+        try (InputStream guide = new ClassPathResource(GUIDE).getInputStream()) {
+            guide.transferTo(zip);
+        }
+        begin(zip, "format.json");
+        zip.write(json.writerWithDefaultPrettyPrinter().writeValueAsBytes(Map.of("version", 1, "records", kinds)));
+        for (Records.Kind kind : kinds) {
+            table(zip, kind.name(), kind.select());
+            percent.accept(100 * ++done / steps);
+        }
+        table(zip, "history", TRAIL);
+        int before = ++done;
+        int[] written = {0};
+        rows.query("SELECT id, name FROM document ORDER BY id", row -> {
+            within(() -> {
+                begin(zip, "files/" + row.getString("id") + "/" + row.getString("name"));
+                StoredBytes.of(JdbcClient.create(rows), "document", row.getObject("id", UUID.class))
+                        .writeTo(zip);
+            });
+            percent.accept(100 * (before + ++written[0]) / steps);
+        });
+        rows.query("SELECT name, content FROM community_logo ORDER BY name", (RowCallbackHandler) row -> within(() -> {
+            begin(zip, "logos/" + row.getString("name"));
+            zip.write(row.getBytes("content"));
+        }));
+    }
+
+    /** The same rows twice: for programs and for spreadsheets. */
+    private void table(ZipOutputStream zip, String name, String select) throws IOException {
+        begin(zip, "json/" + name + ".json");
+        write(zip, "[");
+        boolean[] first = {true};
+        rows.query("SELECT row_to_json(r)::text FROM (" + select + ") r", (RowCallbackHandler) row -> within(() -> {
+            write(zip, (first[0] ? "\n" : ",\n") + row.getString(1));
+            first[0] = false;
+        }));
+        write(zip, "\n]\n");
+        begin(zip, "csv/" + name + ".csv");
+        write(zip, "\ufeff");
+        boolean[] headed = {false};
+        rows.query(select, (RowCallbackHandler) row -> within(() -> {
+            int columns = row.getMetaData().getColumnCount();
+            if (!headed[0]) {
+                List<Object> headings = new ArrayList<>();
+                for (int i = 1; i <= columns; i++) {
+                    headings.add(row.getMetaData().getColumnLabel(i));
+                }
+                write(zip, Csv.line(headings.toArray()));
+                headed[0] = true;
+            }
+            @Nullable Object[] cells = new @Nullable Object[columns];
+            for (int i = 0; i < columns; i++) {
+                cells[i] = cell(row, i + 1);
+            }
+            write(zip, Csv.line(cells));
+        }));
+    }
+
+    /** As a spreadsheet and its reader take it, and not as the database writes it. */
+    private static @Nullable String cell(ResultSet row, int column) throws SQLException {
+        String written = row.getString(column);
+        String type = row.getMetaData().getColumnTypeName(column);
+        if (written == null) {
+            return null;
+        }
+        if (type.equals("timestamptz")) {
+            return row.getObject(column, OffsetDateTime.class).toString();
+        }
+        if (type.equals("bool")) {
+            return String.valueOf(row.getBoolean(column));
+        }
+        return type.startsWith("_")
+                ? Arrays.stream((Object[]) row.getArray(column).getArray())
+                        .map(String::valueOf)
+                        .collect(Collectors.joining("; "))
+                : written;
+    }
+
+    private interface Writing {
+        void run() throws IOException, SQLException;
+    }
+
+    private static void within(Writing writing) throws SQLException {
+        try {
+            writing.run();
+        } catch (IOException gone) {
+            throw new UncheckedIOException(gone);
+        }
+    }
+
+    private static void write(OutputStream out, String text) throws IOException {
+        out.write(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static void begin(ZipOutputStream zip, String path) throws IOException {
+        zip.putNextEntry(new ZipEntry(path));
+    }
+
+    /** Whoever handed it out closes it. */
+    private static final class Left extends FilterOutputStream {
+
+        Left(OutputStream out) {
+            super(out);
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) throws IOException {
+            out.write(bytes, from, length);
+        }
+
+        @Override
+        public void close() throws IOException {
+            flush();
+        }
+    }
+}

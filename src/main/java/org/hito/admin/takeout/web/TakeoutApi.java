@@ -1,0 +1,34 @@
+package org.hito.admin.takeout.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import org.hito.admin.takeout.TakeEverything;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The same for programs: written as it is read. */
+@RestController
+class TakeoutApi {
+
+    private static final String ZIP = "application/zip";
+
+    private final TakeEverything everything;
+
+    TakeoutApi(TakeEverything everything) {
+        this.everything = everything;
+    }
+
+    @GetMapping(path = "/api/community/export.zip", produces = ZIP)
+    @Operation(summary = "Everything that the community has, as JSON, CSV and files; for administrators")
+    void take(HttpServletResponse response) throws IOException {
+        everything.begin();
+        zip(response);
+        everything.to(response.getOutputStream());
+    }
+
+    static void zip(HttpServletResponse response) {
+        response.setContentType(ZIP);
+        response.setHeader("Content-Disposition", "attachment; filename=\"hito.zip\"");
+    }
+}

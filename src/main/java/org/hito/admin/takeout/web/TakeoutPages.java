@@ -1,0 +1,42 @@
+package org.hito.admin.takeout.web;
+
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.hito.admin.takeout.TakeEverything;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+
+/** Where an administrator takes away everything that the community has. */
+@Controller
+class TakeoutPages {
+
+    private final TakeEverything everything;
+
+    TakeoutPages(TakeEverything everything) {
+        this.everything = everything;
+    }
+
+    @GetMapping("/community/export")
+    String offer(Model model) {
+        model.addAttribute("kept", everything.prepared().orElse(null));
+        return "upkeep/export";
+    }
+
+    @PostMapping("/community/export")
+    String prepare() {
+        everything.prepare();
+        return "redirect:/community/export";
+    }
+
+    @GetMapping("/community/export.zip")
+    void take(HttpServletResponse response) throws IOException {
+        Path file = everything.file();
+        TakeoutApi.zip(response);
+        response.setContentLengthLong(Files.size(file));
+        Files.copy(file, response.getOutputStream());
+    }
+}

@@ -1,0 +1,122 @@
+package org.hito.assurance.analysis;
+
+/**
+ * What auditors look into first. Each is found by what the trail holds, as a condition on an entry {@code e} with its values
+ * {@code v.data}, read as {@code d}; {@code other.seq} is an earlier entry of the same history that belongs to it, {@code other.day} a day that it is held against.
+ */
+public enum Clue {
+    /** Who prepared something has decided on it as well. */
+    SAME_PERSON(
+            """
+            JOIN LATERAL (SELECT p.seq, NULL::text AS day FROM audit_entry p JOIN audit_value w USING (stream, seq)
+              WHERE p.stream = e.stream AND p.seq < e.seq AND p.actor = coalesce(CAST(d ->> 'person' AS uuid), e.actor)
+                AND p.event = ANY (CASE e.event WHEN 'project.gate-decided' THEN ARRAY['project.proposed', 'project.idea-revised',
+                    'project.screened', 'project.formulated', 'project.progress-reported', 'project.results-reported']
+                  WHEN 'publication.published' THEN ARRAY['publication.submitted'] ELSE ARRAY['task.submitted'] END)
+                AND CASE
+                  WHEN e.event = 'project.gate-decided' THEN audit_readable(w.data) ->> 'project' = d ->> 'project'
+                  WHEN e.event = 'publication.published' THEN audit_readable(w.data) ->> 'id' = d ->> 'id'
+                  ELSE audit_readable(w.data) ->> 'process' ~ '^(phase-|project-|initiative-lifecycle|founding|operating-year)' END
+              ORDER BY p.seq DESC LIMIT 1) other ON true
+            WHERE e.event IN ('project.gate-decided', 'publication.published', :ballots)
+            """),
+    /** A firm votes on what it is a party of, or is paid where it votes or gives money, by whatever name the register knows. */
+    SAME_FIRM(
+            """
+            CROSS JOIN LATERAL (SELECT CASE WHEN e.event = 'actor.contribution-spent' AND d -> 'payee' IS NULL THEN :moved-to
+              WHEN e.event IN ('project.money-spent', 'actor.contribution-spent') THEN d ->> 'payee' ELSE d ->> 'institution' END AS name OFFSET 0) party
+            CROSS JOIN LATERAL firm_named(party.name) firm
+            JOIN LATERAL (SELECT p.seq, NULL::text AS day, firm.name AS firm, firm.registered FROM audit_entry p JOIN audit_value w USING (stream, seq)
+              WHERE p.stream = e.stream AND p.seq < e.seq
+                AND p.event IN ('council.item-submitted', 'actor.contribution-recorded', :ballots)
+                AND CASE
+                  WHEN e.event IN ('project.money-spent', 'actor.contribution-spent') THEN p.event <> 'council.item-submitted'
+                    AND firm_key(coalesce(audit_readable(w.data) ->> 'institution', audit_readable(w.data) ->> 'name')) = ANY (firm.keys)
+                  ELSE p.event = 'council.item-submitted' AND audit_readable(w.data) ->> 'title' = d ->> 'title'
+                    AND coalesce(audit_readable(w.data) ->> 'item'
+                      = (SELECT r.item::text FROM council_round r WHERE r.id = CAST(d ->> 'round' AS uuid)), true)
+                    AND firm_keys(ARRAY(SELECT party #>> '{}' FROM jsonb_path_query(audit_readable(w.data), '$.parties[*]') party)) && firm.keys END
+              ORDER BY p.seq DESC LIMIT 1) other ON true
+            WHERE e.event IN ('project.money-spent', 'actor.contribution-spent', :ballots)
+              AND (e.event IN ('project.money-spent', 'actor.contribution-spent') OR EXISTS (SELECT 1 FROM audit_value w
+                WHERE w.stream = e.stream AND w.seq < e.seq AND w.data ~ '"parties":\\["' AND audit_readable(w.data) ->> 'title' = d ->> 'title'))
+            """),
+    /** Money was spent and no file shows it. */
+    NO_RECEIPT(
+            """
+            CROSS JOIN (SELECT NULL::bigint AS seq, NULL::text AS day) other
+            WHERE e.event IN ('project.money-spent', 'actor.contribution-spent')
+              AND coalesce(d -> 'documents', CASE e.event WHEN 'project.money-spent' THEN :spent-files ELSE :moved-files END) = '[]'
+            """),
+    /** An entry tells of a day long before the one on which it was written. */
+    DATED_BACK(
+            """
+            JOIN LATERAL (SELECT NULL::bigint AS seq, min(told) AS day
+              FROM unnest(ARRAY[d ->> 'day', d ->> 'spentOn', d ->> 'date']) told
+              WHERE told ~ '^\\d{4}-\\d\\d-\\d\\d$' AND told < to_char(e.at AT TIME ZONE :zone - :back * interval '1 day', 'YYYY-MM-DD')) other
+              ON other.day IS NOT NULL
+            WHERE v.data ~ '"(day|spentOn|date)":' AND e.event NOT IN ('results.indicator-defined', 'results.starting-point-frozen')
+              AND e.event NOT LIKE 'results.baseline-%'
+            """),
+    /** Something that was finished was taken up again or corrected. */
+    REOPENED(
+            """
+            LEFT JOIN LATERAL (SELECT p.seq, NULL::text AS day FROM audit_entry p JOIN audit_value w USING (stream, seq)
+              WHERE e.event IN (:became) AND p.stream = e.stream AND p.seq < e.seq AND p.event IN (:became)
+                AND audit_readable(w.data) ->> 'commitment' = d ->> 'commitment' ORDER BY p.seq DESC LIMIT 1) other ON true
+            WHERE e.event IN ('task.corrected', 'initiative.registration-corrected', 'initiative.milestone-reopened',
+                'council.decision-reopened', 'council.minutes-corrected', 'results.measurement-corrected', 'actor.charge-corrected',
+                'project.idea-revised', 'initiative.milestone-decided', 'project.stage-entered', :became)
+              AND CASE WHEN e.event = 'initiative.milestone-decided' THEN d ->> 'outcome' = 'RETURNED'
+                WHEN e.event = 'project.stage-entered' THEN d ->> 'again' = 'true'
+                WHEN e.event IN (:became) THEN other.seq IS NOT NULL ELSE true END
+            """),
+    /** A milestone was decided after its planned day, a gate after its task was due, or something lapsed before anybody decided. */
+    LATE(
+            """
+            LEFT JOIN LATERAL (SELECT NULL::bigint AS seq, m.planned::text AS day FROM initiative_milestone m
+              WHERE m.initiative = CASE WHEN e.event = 'initiative.milestone-decided' THEN CAST(substr(e.stream, 12) AS uuid) END
+                AND 'M' || (m.position + 1) = d ->> 'milestone' AND m.planned < (e.at AT TIME ZONE :zone)::date
+              UNION ALL (SELECT NULL, (t.due AT TIME ZONE :zone)::date::text FROM inbox_task t
+              WHERE t.project = CASE WHEN e.event = 'project.gate-decided' THEN CAST(d ->> 'project' AS uuid) END
+                AND t.element IN ('UserTask_DecideGate', 'UserTask_DecideUnmet') AND t.due < e.at
+                AND t.done_at BETWEEN e.at - interval '1 minute' AND e.at + interval '1 minute' LIMIT 1)) other ON true
+            WHERE e.event IN ('initiative.milestone-decided', 'project.gate-decided', 'council.round-lapsed', 'council.round-without-quorum',
+                'council.condition-lapsed', 'council.condition-met-late')
+              AND (other.day IS NOT NULL OR e.event NOT IN ('initiative.milestone-decided', 'project.gate-decided'))
+            """);
+
+    /** Ours: what is written up within a month is everyday work. */
+    public static final int DAYS_BACK = 30;
+
+    private static final String BALLOTS =
+            """
+            'council.ballot-cast', 'council.ballot-changed', 'council.ballot-cast-for', 'council.ballot-changed-for', 'council.ballot-by-hand',
+            'council.ballot-by-phone', 'council.secret-ballot-cast', 'council.choice-cast', 'council.choice-changed', 'council.choice-by-hand'""";
+
+    private static final String BECAME =
+            "'business.commitment-kept', 'business.commitment-partly-kept', 'business.commitment-not-kept'";
+
+    private static final String MOVED = "contribution_movement it WHERE it.kind = 'SPENT' AND it.contribution";
+    private static final String SPENT = "project_spending it WHERE it.contribution IS NULL AND it.project";
+
+    final String condition;
+
+    Clue(String condition) {
+        this.condition = condition
+                .replace(":ballots", BALLOTS)
+                .replace(":became", BECAME)
+                .replace(":moved-to", row("it.payee", MOVED))
+                .replace(":moved-files", row("to_jsonb(it.evidence)", MOVED))
+                .replace(":spent-files", row("CAST(it.evidence AS jsonb)", SPENT));
+    }
+
+    /** What the entries of earlier versions leave out: each of them has a row, in the same order. */
+    private static String row(String value, String rows) {
+        return """
+                (SELECT %1$s FROM %2$s = CAST(d ->> '%3$s' AS uuid) ORDER BY it.recorded_at, it.id
+                  OFFSET (SELECT count(*) FROM audit_entry p JOIN audit_value w USING (stream, seq) WHERE p.stream = e.stream
+                    AND p.event = e.event AND p.seq < e.seq AND audit_readable(w.data) ->> '%3$s' = d ->> '%3$s') LIMIT 1)"""
+                .formatted(value, rows, rows.substring(rows.lastIndexOf('.') + 1));
+    }
+}

@@ -1,0 +1,39 @@
+package org.hito.assurance.analysis;
+
+import java.time.Duration;
+import java.util.List;
+import org.hito.audit.Difference;
+import org.hito.audit.TrailedRecords;
+import org.hito.audit.record.SearchCheck;
+import org.hito.dashboard.ListsBesideTrail;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Lists of clues begin with what was found once: whoever owns the database can take one out of them. */
+@Component
+class HiddenClues implements TrailedRecords, ListsBesideTrail {
+
+    /** The rest is looked through once a day. */
+    private static final Duration WHILE_WAITING = Duration.ofSeconds(5);
+
+    private final LookForClues look;
+
+    HiddenClues(LookForClues look) {
+        this.look = look;
+    }
+
+    @Override
+    public List<Kind> kinds() {
+        return List.of();
+    }
+
+    @Override
+    public List<Difference> others(@Nullable String page) {
+        return page == null ? look.hidden().stream().map(SearchCheck::hidden).toList() : List.of();
+    }
+
+    @Override
+    public void makeAnew() {
+        look.throughAll(WHILE_WAITING);
+    }
+}

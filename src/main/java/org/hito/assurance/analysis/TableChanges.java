@@ -1,0 +1,69 @@
+package org.hito.assurance.analysis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import org.hito.assurance.analysis.Change.Kind;
+import org.hito.workflow.engine.Decisions.Rule;
+
+/** In which rows two versions of a decision table differ. A row has moved if it follows another one, of those that both versions have. */
+final class TableChanges {
+
+    private TableChanges() {}
+
+    /** @param named what a row is called, by its number */
+    static List<Change> between(List<Rule> before, List<Rule> after, IntFunction<String> named) {
+        List<String> old = before.stream().map(Rule::id).toList();
+        List<String> now = after.stream().map(Rule::id).toList();
+        List<Change> changes = new ArrayList<>();
+        for (Rule rule : after) {
+            String name = named.apply(now.indexOf(rule.id()) + 1);
+            if (!old.contains(rule.id())) {
+                changes.add(new Change(Kind.ADDED, rule.id(), name, null, said(rule.cells(), Map.of())));
+                continue;
+            }
+            Map<String, String> then = before.get(old.indexOf(rule.id())).cells();
+            if (!then.equals(rule.cells())) {
+                changes.add(
+                        new Change(Kind.CHANGED, rule.id(), name, said(then, rule.cells()), said(rule.cells(), then)));
+            }
+            String followed = follows(rule.id(), old, now);
+            String follows = follows(rule.id(), now, old);
+            if (!followed.equals(follows)) {
+                changes.add(new Change(
+                        Kind.MOVED,
+                        rule.id(),
+                        name,
+                        followed.isEmpty() ? null : named.apply(now.indexOf(followed) + 1),
+                        follows.isEmpty() ? null : named.apply(now.indexOf(follows) + 1)));
+            }
+        }
+        before.stream()
+                .filter(it -> !now.contains(it.id()))
+                .forEach(it -> changes.add(new Change(
+                        Kind.REMOVED,
+                        it.id(),
+                        named.apply(old.indexOf(it.id()) + 1),
+                        said(it.cells(), Map.of()),
+                        null)));
+        return changes;
+    }
+
+    /** The last row before it that the other version has too, or nothing. */
+    private static String follows(String row, List<String> rows, List<String> other) {
+        return rows.subList(0, rows.indexOf(row)).stream()
+                .filter(other::contains)
+                .reduce("", (earlier, later) -> later);
+    }
+
+    /** Those cells in which it says something else than the other one. */
+    private static String said(Map<String, String> cells, Map<String, String> other) {
+        return cells.entrySet().stream()
+                .filter(it -> !Objects.equals(it.getValue(), other.get(it.getKey())))
+                .map(it -> it.getKey() + ": " + it.getValue())
+                .collect(Collectors.joining("; "));
+    }
+}

@@ -1,0 +1,214 @@
+package org.hito.assurance.analysis;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.dashboard.LiveDiagram;
+import org.hito.dashboard.TrailDesk;
+import org.hito.dashboard.TrailNames;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.platform.Ids;
+import org.hito.platform.NotFound;
+import org.hito.workflow.engine.Models;
+import org.hito.workflow.engine.StepTimes;
+import org.hito.workflow.engine.StepTimes.Stay;
+import org.hito.workflow.engine.StepTimes.Taken;
+import org.hito.workflow.task.TaskThings;
+import org.hito.workflow.task.TasksOfProcess;
+import org.hito.workflow.task.TasksOfProcess.TaskOf;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/**
+ * How long work stayed at each step of a model, and what waits there now: in all initiatives for the auditor, in one also for those
+ * who work in it.
+ */
+@Component
+public class TimesOfSteps {
+
+    public static final int LONGEST = 50;
+
+    private static final String WHOLE_LIFE = "initiative-lifecycle";
+
+    /**
+     * @param initiative the only one that counts, or null for all of them
+     * @param model that the steps are of, or null for the whole life of an initiative
+     */
+    public record Asked(@Nullable UUID initiative, @Nullable String model) {
+
+        public String process() {
+            return model == null || model.isBlank() ? WHOLE_LIFE : model;
+        }
+    }
+
+    /** @param calls model that the step leads into, or null */
+    public record Line(Taken taken, String name, @Nullable String calls) {}
+
+    /** @param longest the step at which half of all cases stayed longest, or null where nothing has left any */
+    public record Shown(String model, String name, List<Line> lines, @Nullable Line longest) {}
+
+    /**
+     * One time at a step.
+     *
+     * @param about initiative, project or whatever else it was about; empty if that has no name any more
+     * @param path of the step in the diagram of that life, or null for what has no diagram of its own
+     * @param task that was to be done, or null where the step waited for something else
+     */
+    public record Case(
+            String step, String about, Duration took, Stay stay, @Nullable String path, @Nullable String task) {}
+
+    private final TrailDesk desk;
+    private final InitiativeAccess access;
+    private final StepTimes times;
+    private final Models models;
+    private final TasksOfProcess tasks;
+    private final TaskThings things;
+    private final TrailNames names;
+    private final Clock clock;
+
+    TimesOfSteps(
+            TrailDesk desk,
+            InitiativeAccess access,
+            StepTimes times,
+            Models models,
+            TasksOfProcess tasks,
+            TaskThings things,
+            TrailNames names,
+            Clock clock) {
+        this.desk = desk;
+        this.access = access;
+        this.times = times;
+        this.models = models;
+        this.tasks = tasks;
+        this.things = things;
+        this.names = names;
+        this.clock = clock;
+    }
+
+    /** Models by their names. */
+    public Map<String, String> models() {
+        return models.processes().stream()
+                .collect(Collectors.toMap(it -> it, it -> models.name(it, locale())))
+                .entrySet()
+                .stream()
+                .sorted(Map.Entry.comparingByValue())
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, Map.Entry::getValue, (one, other) -> one, LinkedHashMap::new));
+    }
+
+    /** The steps at which anything ever stayed, in the order of the diagram. */
+    public Shown show(Asked asked) {
+        Collection<String> keys = keys(asked);
+        String process = known(asked);
+        List<Models.Step> steps = models.steps(process, locale());
+        List<String> order = steps.stream().map(Models.Step::id).toList();
+        Map<String, String> calls = steps.stream()
+                .filter(it -> it.calls() != null)
+                .collect(Collectors.toMap(Models.Step::id, it -> Objects.requireNonNull(it.calls())));
+        List<Line> lines = times.of(process, keys).stream()
+                .sorted(Comparator.comparingInt(it -> place(order, it.element())))
+                .map(it -> new Line(it, models.label(process, it.element(), locale()), calls.get(it.element())))
+                .toList();
+        return new Shown(
+                process,
+                models.name(process, locale()),
+                lines,
+                lines.stream()
+                        .filter(it -> it.taken().median() != null)
+                        .max(Comparator.comparing(
+                                it -> Objects.requireNonNull(it.taken().median())))
+                        .orElse(null));
+    }
+
+    /** The cases that stayed longest, those that still wait among them. */
+    public List<Case> longest(Asked asked, @Nullable String element) {
+        Collection<String> keys = keys(asked);
+        String process = known(asked);
+        Instant now = clock.instant();
+        List<Stay> stays =
+                times.longest(process, element == null || element.isBlank() ? null : element, keys, now, LONGEST);
+        Set<String> steps =
+                models.steps(process, locale()).stream().map(Models.Step::id).collect(Collectors.toSet());
+        Map<Stay, String> done = tasksAt(stays);
+        Map<String, String> about = things.said(Set.copyOf(done.values()));
+        Map<UUID, String> lives = names.all(stays.stream()
+                .map(Stay::key)
+                .filter(Objects::nonNull)
+                .flatMap(it -> Ids.find(it).stream())
+                .collect(Collectors.toSet()));
+        return stays.stream()
+                .map(it -> new Case(
+                        models.label(process, it.element(), locale()),
+                        about.getOrDefault(done.getOrDefault(it, ""), life(it, lives)),
+                        Duration.between(it.from(), it.until() == null ? now : it.until()),
+                        it,
+                        path(it, steps),
+                        done.get(it)))
+                .toList();
+    }
+
+    /** In the diagram of its life; a gateway has no page of its own. */
+    private static @Nullable String path(Stay stay, Set<String> steps) {
+        String diagram = LiveDiagram.path(stay.root(), stay.key(), stay.process());
+        return diagram == null || !steps.contains(stay.element()) ? diagram : diagram + "/steps/" + stay.element();
+    }
+
+    /** The task that came up at a step when it was reached. */
+    private Map<Stay, String> tasksAt(List<Stay> stays) {
+        Map<String, List<TaskOf>> known =
+                tasks.of(stays.stream().map(Stay::process).collect(Collectors.toSet())).stream()
+                        .collect(Collectors.groupingBy(it -> it.processInstance() + it.element()));
+        Map<Stay, String> found = new HashMap<>();
+        stays.forEach(stay -> known.getOrDefault(stay.process() + stay.element(), List.of()).stream()
+                .min(Comparator.comparing(
+                        it -> Duration.between(stay.from(), it.created()).abs()))
+                .ifPresent(it -> found.put(stay, it.id())));
+        return found;
+    }
+
+    private static String life(Stay stay, Map<UUID, String> lives) {
+        return stay.key() == null ? "" : Ids.find(stay.key()).map(lives::get).orElse("");
+    }
+
+    /** What all belongs to an initiative; null for everything there is. */
+    private @Nullable Collection<String> keys(Asked asked) {
+        if (asked.initiative == null) {
+            desk.mustAudit();
+            return null;
+        }
+        UUID initiative = access.atWork(asked.initiative).id();
+        Set<String> keys = new HashSet<>(tasks.keysIn(initiative));
+        keys.add(initiative.toString());
+        return keys;
+    }
+
+    private String known(Asked asked) {
+        if (!models.processes().contains(asked.process())) {
+            throw new NotFound("problem.model-not-found");
+        }
+        return asked.process();
+    }
+
+    /** What the diagram of today no longer has comes last. */
+    private static int place(List<String> order, String element) {
+        int place = order.indexOf(element);
+        return place < 0 ? order.size() : place;
+    }
+
+    private static Locale locale() {
+        return LocaleContextHolder.getLocale();
+    }
+}

@@ -1,0 +1,214 @@
+package org.hito.assurance.analysis.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.hito.assurance.analysis.Clue;
+import org.hito.assurance.analysis.Clues;
+import org.hito.assurance.analysis.Clues.Firm;
+import org.hito.assurance.analysis.Clues.Found;
+import org.hito.dashboard.InitiativeHistory.Told;
+import org.hito.dashboard.ReadingTrail;
+import org.hito.dashboard.TrailNames;
+import org.hito.dashboard.web.EntryJson;
+import org.hito.dashboard.web.HistoryLine;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.jspecify.annotations.Nullable;
+import org.springdoc.core.annotations.ParameterObject;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseBody;
+
+/** What an auditor looks into first: as lists that lead to their entries, as a sheet and for programs. */
+@Controller
+class CluePages {
+
+    private static final List<String> COLUMNS = List.of(
+            "portfolio.audit.search.column.at",
+            "portfolio.audit.search.column.who",
+            "portfolio.audit.search.column.username",
+            "portfolio.audit.search.column.sentence",
+            "portfolio.audit.search.column.history",
+            "portfolio.audit.search.column.entry",
+            "analysis.clues.day",
+            "analysis.clues.before",
+            "analysis.clues.before.entry",
+            "portfolio.entry.hash",
+            "analysis.clues.firm",
+            "analysis.clues.firm.how");
+
+    /** A page does not wait longer for histories that were never looked through, and says so; files and data do. */
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    private static final Duration UNTIL_WHOLE = Duration.ofDays(1);
+
+    /** @param history that the entry is of */
+    record Line(
+            HistoryLine entry,
+            String history,
+            @Nullable HistoryLine before,
+            @Nullable String day,
+            @Nullable Firm firm) {}
+
+    /**
+     * @param before earlier entry of the same history that belongs to it, or null
+     * @param day that it is held against, or null
+     * @param firm that is on both sides, or null where none is looked for
+     */
+    @Schema(name = "Clue")
+    record ClueJson(EntryJson entry, @Nullable EntryJson before, @Nullable String day, @Nullable Firm firm) {}
+
+    private final Clues clues;
+    private final TrailNames names;
+    private final SheetDownload sheets;
+    private final ReadingTrail reading;
+    private final CommunityCalendar calendar;
+    private final MessageSource messages;
+
+    CluePages(
+            Clues clues,
+            TrailNames names,
+            SheetDownload sheets,
+            ReadingTrail reading,
+            CommunityCalendar calendar,
+            MessageSource messages) {
+        this.messages = messages;
+        this.clues = clues;
+        this.names = names;
+        this.sheets = sheets;
+        this.reading = reading;
+        this.calendar = calendar;
+    }
+
+    @GetMapping("/audit/clues")
+    String clues(AskedClue typed, @RequestParam(required = false) @Nullable String after, Model model) {
+        Clues.Asked asked = typed.on(calendar.today());
+        model.addAttribute("whole", clues.takeUp(PATIENCE));
+        PageOf<Found> page = clues.page(asked, after, PageLimit.DEFAULT);
+        Map<String, String> histories = histories(page.items());
+        model.addAttribute("asked", asked);
+        model.addAttribute("clues", Clue.values());
+        model.addAttribute("back", Clue.DAYS_BACK);
+        model.addAttribute("query", AskedClue.query(asked));
+        model.addAttribute("next", page.next());
+        model.addAttribute(
+                "lines",
+                page.items().stream()
+                        .map(it -> new Line(
+                                line(it.entry()),
+                                histories.getOrDefault(it.entry().entry().stream(), ""),
+                                it.before() == null ? null : line(it.before()),
+                                it.day(),
+                                it.firm()))
+                        .toList());
+        return "portfolio/audit-clues";
+    }
+
+    @GetMapping("/audit/clues.csv")
+    void csv(AskedClue typed, HttpServletResponse response) throws IOException {
+        Clues.Asked asked = typed.on(calendar.today());
+        clues.takeUp(UNTIL_WHOLE);
+        PageOf<Found> first = clues.page(asked, null, PageLimit.MAX);
+        sheets.send(
+                "/audit/clues?" + AskedClue.query(asked),
+                "clues",
+                COLUMNS,
+                PageOf.all(
+                        after -> (after == null ? first : clues.page(asked, after, PageLimit.MAX)).with(this::lines)),
+                response);
+    }
+
+    @GetMapping("/audit/clues.json")
+    ResponseEntity<List<ClueJson>> json(AskedClue typed) {
+        Clues.Asked asked = typed.on(calendar.today());
+        clues.takeUp(UNTIL_WHOLE);
+        List<ClueJson> all = PageOf.all(after -> clues.page(asked, after, PageLimit.MAX))
+                .map(this::json)
+                .toList();
+        reading.exported("/audit/clues?" + AskedClue.query(asked), "json");
+        return ResponseEntity.ok()
+                .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"clues.json\"")
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(all);
+    }
+
+    @GetMapping("/api/audit/clues")
+    @ResponseBody
+    @Operation(
+            operationId = "auditClues",
+            summary =
+                    "Entries that an auditor looks into first, newest first; from and to are days, both included, the year until today if they are left out")
+    PageOf<ClueJson> data(
+            @ParameterObject AskedClue typed,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
+        clues.takeUp(UNTIL_WHOLE);
+        return clues.page(typed.on(calendar.today()), after, PageLimit.of(limit))
+                .map(this::json);
+    }
+
+    private ClueJson json(Found it) {
+        return new ClueJson(
+                EntryJson.of(it.entry(), calendar),
+                it.before() == null ? null : EntryJson.of(it.before(), calendar),
+                it.day(),
+                it.firm());
+    }
+
+    private List<List<@Nullable Object>> lines(List<Found> page) {
+        Map<String, String> histories = histories(page);
+        return page.stream()
+                .map(it -> cells(it, histories.get(it.entry().entry().stream())))
+                .toList();
+    }
+
+    private List<@Nullable Object> cells(Found it, @Nullable String history) {
+        Told entry = it.entry();
+        Told before = it.before();
+        return Arrays.<@Nullable Object>asList(
+                calendar.at(entry.entry().at())
+                        .toLocalDateTime()
+                        .withNano(0)
+                        .toString()
+                        .replace('T', ' '),
+                entry.who() == null ? null : entry.who().displayName(),
+                entry.who() == null ? null : entry.who().username(),
+                entry.sentence(),
+                history,
+                entry.entry().seq(),
+                it.day(),
+                before == null ? null : before.sentence(),
+                before == null ? null : before.entry().seq(),
+                entry.entry().hash(),
+                it.firm() == null ? null : it.firm().name(),
+                it.firm() == null ? null : messages.getMessage(how(it.firm()), null, LocaleContextHolder.getLocale()));
+    }
+
+    private Map<String, String> histories(List<Found> found) {
+        return names.said(
+                found.stream().map(it -> it.entry().entry().stream()).distinct().toList());
+    }
+
+    /** By what two names were found to mean one firm. */
+    private static String how(Firm firm) {
+        return firm.registered() ? "analysis.clues.firm.registered" : "analysis.clues.firm.named";
+    }
+
+    private static HistoryLine line(Told told) {
+        return HistoryLine.of(told, told.path());
+    }
+}

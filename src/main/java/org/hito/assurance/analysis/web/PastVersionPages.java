@@ -1,0 +1,99 @@
+package org.hito.assurance.analysis.web;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.hito.assurance.analysis.Change;
+import org.hito.assurance.analysis.PastVersions;
+import org.hito.assurance.analysis.PastVersions.Shown;
+import org.hito.workflow.engine.DeployedSources.Source;
+import org.hito.workflow.engine.DeployedVersions.Kind;
+import org.hito.workflow.engine.DeployedVersions.Version;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.http.ContentDisposition;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** Forms and models as they were in force, beside another version, in words and on the diagram. */
+@Controller
+class PastVersionPages {
+
+    private static final Map<Change.Kind, String> MARKERS = Map.of(
+            Change.Kind.ADDED, "is-added",
+            Change.Kind.REMOVED, "is-removed");
+
+    private final PastVersions versions;
+    private final MessageSource messages;
+
+    PastVersionPages(PastVersions versions, MessageSource messages) {
+        this.versions = versions;
+        this.messages = messages;
+    }
+
+    /**
+     * @param of key and version, as entries name them; all that there is without it
+     * @param kind of those
+     */
+    @GetMapping("/versions")
+    String versions(
+            @RequestParam(required = false) @Nullable String of,
+            @RequestParam(required = false) @Nullable Integer with,
+            @RequestParam(defaultValue = "MODEL") Kind kind,
+            Locale locale,
+            Model page) {
+        if (of == null || of.isBlank()) {
+            page.addAttribute("things", versions.all(kind));
+            page.addAttribute("kinds", Kind.values());
+            page.addAttribute("kind", kind);
+            return "portfolio/versions";
+        }
+        Shown shown = versions.show(of.strip(), with);
+        Version other = shown.other();
+        if (other != null && other.version() > shown.version().version()) {
+            // people read a change forwards in time: what came later is new, and not gone
+            shown = versions.show(
+                    shown.thing().key() + ":" + other.version(), shown.version().version());
+        }
+        page.addAttribute("shown", shown);
+        page.addAttribute("notes", notes(shown.changes(), false, locale));
+        page.addAttribute("removed", notes(shown.changes(), true, locale));
+        return "portfolio/version";
+    }
+
+    @GetMapping("/versions/source")
+    ResponseEntity<byte[]> source(@RequestParam(defaultValue = "") String of) {
+        Source source = versions.source(of);
+        String name = source.name().substring(source.name().lastIndexOf('/') + 1);
+        return ResponseEntity.ok()
+                .contentType(MediaType.APPLICATION_OCTET_STREAM)
+                .header(
+                        HttpHeaders.CONTENT_DISPOSITION,
+                        ContentDisposition.attachment().filename(name).build().toString())
+                .body(source.content());
+    }
+
+    /** One for each element, with all that changed there; what was removed stands in the older diagram. */
+    private List<DiagramNote> notes(List<Change> changes, boolean removed, Locale locale) {
+        return changes.stream()
+                .filter(it -> (it.kind() == Change.Kind.REMOVED) == removed)
+                .collect(Collectors.groupingBy(Change::element, LinkedHashMap::new, Collectors.toList()))
+                .entrySet()
+                .stream()
+                .map(it -> new DiagramNote(
+                        it.getKey(),
+                        it.getValue().stream()
+                                .map(change -> messages.getMessage("Change." + change.kind() + ".sign", null, locale))
+                                .collect(Collectors.joining(" ")),
+                        MARKERS.getOrDefault(it.getValue().get(0).kind(), "is-changed"),
+                        "#change-" + it.getKey()))
+                .toList();
+    }
+}

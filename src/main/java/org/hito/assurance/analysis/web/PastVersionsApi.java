@@ -1,0 +1,72 @@
+package org.hito.assurance.analysis.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.OffsetDateTime;
+import java.util.List;
+import org.hito.assurance.analysis.Change;
+import org.hito.assurance.analysis.PastVersions;
+import org.hito.assurance.analysis.PastVersions.Shown;
+import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.engine.DeployedVersions;
+import org.hito.workflow.engine.DeployedVersions.Version;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** PastVersions of forms and models for programs. Any signed-in person may read them: they hold no data of an initiative. */
+@RestController
+class PastVersionsApi {
+
+    /**
+     * @param version the one that brought what was in force
+     * @param comparedWith an older or newer one, or null for the first
+     * @param versions all in which something changed
+     */
+    @Schema(name = "VersionInForce")
+    record VersionJson(
+            DeployedVersions.Kind kind,
+            String key,
+            String name,
+            int version,
+            @Nullable Integer comparedWith,
+            List<ChangeJson> changes,
+            List<SinceJson> versions) {}
+
+    @Schema(name = "VersionChange")
+    record ChangeJson(Change.Kind kind, String element, String name, @Nullable String before, @Nullable String after) {}
+
+    @Schema(name = "VersionSince")
+    record SinceJson(int version, OffsetDateTime since) {}
+
+    private final PastVersions versions;
+    private final CommunityCalendar calendar;
+
+    PastVersionsApi(PastVersions versions, CommunityCalendar calendar) {
+        this.versions = versions;
+        this.calendar = calendar;
+    }
+
+    @GetMapping("/api/versions")
+    @Operation(
+            operationId = "version",
+            summary =
+                    "The form or model that an entry names (key:version), and what changed since the version before or the one asked for")
+    VersionJson version(@RequestParam String of, @RequestParam(required = false) @Nullable Integer with) {
+        Shown shown = versions.show(of, with);
+        Version other = shown.other();
+        return new VersionJson(
+                shown.thing().kind(),
+                shown.thing().key(),
+                shown.thing().name(),
+                shown.version().version(),
+                other == null ? null : other.version(),
+                shown.changes().stream()
+                        .map(it -> new ChangeJson(it.kind(), it.element(), it.name(), it.before(), it.after()))
+                        .toList(),
+                shown.thing().versions().stream()
+                        .map(it -> new SinceJson(it.version(), calendar.at(it.since())))
+                        .toList());
+    }
+}

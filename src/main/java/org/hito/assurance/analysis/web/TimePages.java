@@ -1,0 +1,148 @@
+package org.hito.assurance.analysis.web;
+
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import org.hito.assurance.analysis.TimesOfSteps;
+import org.hito.assurance.analysis.TimesOfSteps.Asked;
+import org.hito.assurance.analysis.TimesOfSteps.Line;
+import org.hito.assurance.analysis.TimesOfSteps.Shown;
+import org.hito.audit.record.KnownDifferences;
+import org.hito.initiative.InitiativeFrames;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Ids;
+import org.hito.workflow.engine.StepTimes.Taken;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** How long each step took, on its diagram and as a table: of all initiatives, and of one. */
+@Controller
+class TimePages {
+
+    private static final String ALL = "/audit/times";
+    private static final String OF_ONE = "/initiatives/{id}/diagram/times";
+
+    private static final List<String> COLUMNS = List.of(
+            "analysis.times.step",
+            "analysis.times.cases",
+            "analysis.times.median.days",
+            "analysis.times.longest.days",
+            "analysis.times.waiting",
+            "analysis.times.since",
+            "integrity.warning.column");
+
+    private final TimesOfSteps times;
+    private final InitiativeFrames frames;
+    private final TookWords took;
+    private final SheetDownload sheets;
+    private final CommunityCalendar calendar;
+    private final KnownDifferences differences;
+
+    TimePages(
+            TimesOfSteps times,
+            InitiativeFrames frames,
+            TookWords took,
+            SheetDownload sheets,
+            CommunityCalendar calendar,
+            KnownDifferences differences) {
+        this.differences = differences;
+        this.times = times;
+        this.frames = frames;
+        this.took = took;
+        this.sheets = sheets;
+        this.calendar = calendar;
+    }
+
+    @GetMapping({ALL, OF_ONE})
+    String times(
+            @PathVariable(required = false) @Nullable String id,
+            @RequestParam(required = false) @Nullable String model,
+            Model page) {
+        Asked asked = asked(id, model);
+        Shown shown = times.show(asked);
+        String base = base(asked);
+        page.addAttribute("initiative", asked.initiative() == null ? null : frames.of(asked.initiative()));
+        page.addAttribute("base", base);
+        page.addAttribute("models", times.models());
+        page.addAttribute("shown", shown);
+        page.addAttribute(
+                "notes",
+                shown.lines().stream()
+                        .map(it -> note(it, shown, base + "/cases?model=" + shown.model() + "&element="))
+                        .toList());
+        return "portfolio/times";
+    }
+
+    /** The cases behind the figures, the longest first. */
+    @GetMapping({ALL + "/cases", OF_ONE + "/cases"})
+    String cases(
+            @PathVariable(required = false) @Nullable String id,
+            @RequestParam(required = false) @Nullable String model,
+            @RequestParam(required = false) @Nullable String element,
+            Model page) {
+        Asked asked = asked(id, model);
+        page.addAttribute("cases", times.longest(asked, element));
+        page.addAttribute("most", TimesOfSteps.LONGEST);
+        page.addAttribute("initiative", asked.initiative() == null ? null : frames.of(asked.initiative()));
+        page.addAttribute("back", base(asked) + "?model=" + asked.process());
+        page.addAttribute("name", times.models().get(asked.process()));
+        return "portfolio/times-cases";
+    }
+
+    @GetMapping({ALL + ".csv", OF_ONE + ".csv"})
+    void csv(
+            @PathVariable(required = false) @Nullable String id,
+            @RequestParam(required = false) @Nullable String model,
+            HttpServletResponse response)
+            throws IOException {
+        Asked asked = asked(id, model);
+        Shown shown = times.show(asked);
+        String warning = differences.on(base(asked)).isEmpty() ? null : differences.warning();
+        sheets.send(
+                base(asked) + "?model=" + shown.model(),
+                "times-" + shown.model(),
+                COLUMNS,
+                shown.lines().stream().map(it -> cells(it, warning)),
+                response);
+    }
+
+    private List<@Nullable Object> cells(Line line, @Nullable String warning) {
+        Taken taken = line.taken();
+        return Arrays.<@Nullable Object>asList(
+                line.name(),
+                taken.left(),
+                days(taken.median()),
+                days(taken.longest()),
+                taken.waiting(),
+                taken.since() == null ? null : calendar.dayOf(taken.since()),
+                warning);
+    }
+
+    /** With one decimal, so that a sheet calculates with it. */
+    private static @Nullable Double days(@Nullable Duration took) {
+        return took == null ? null : Math.round(took.toMinutes() / 144.0) / 10.0;
+    }
+
+    private DiagramNote note(Line line, Shown shown, String cases) {
+        Taken taken = line.taken();
+        String marker = taken.waiting() > 0 ? "is-awaited" : line.equals(shown.longest()) ? "is-longest" : "is-passed";
+        return new DiagramNote(
+                taken.element(), took.onPicture(taken.median(), taken.waiting()), marker, cases + taken.element());
+    }
+
+    private static Asked asked(@Nullable String id, @Nullable String model) {
+        return new Asked(id == null ? null : Ids.ofInitiative(id), model);
+    }
+
+    private static String base(Asked asked) {
+        UUID initiative = asked.initiative();
+        return initiative == null ? ALL : OF_ONE.replace("{id}", initiative.toString());
+    }
+}

@@ -1,0 +1,89 @@
+package org.hito.assurance.analysis.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.util.List;
+import org.hito.assurance.analysis.TimesOfSteps;
+import org.hito.assurance.analysis.TimesOfSteps.Asked;
+import org.hito.assurance.analysis.TimesOfSteps.Line;
+import org.hito.assurance.analysis.TimesOfSteps.Shown;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Ids;
+import org.hito.workflow.engine.StepTimes.Taken;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** How long each step took, for programs. */
+@RestController
+class TimesApi {
+
+    @Schema(name = "TimesOfSteps")
+    record TimesJson(String model, String name, List<StepJson> steps) {}
+
+    /**
+     * @param cases how often the step was left
+     * @param medianSeconds of those, or null where there is none
+     * @param since when the oldest one that waits was reached
+     */
+    @Schema(name = "TimesOfStep")
+    record StepJson(
+            String element,
+            String name,
+            int cases,
+            @Nullable Long medianSeconds,
+            @Nullable Long longestSeconds,
+            int waiting,
+            @Nullable OffsetDateTime since) {}
+
+    private final TimesOfSteps times;
+    private final CommunityCalendar calendar;
+
+    TimesApi(TimesOfSteps times, CommunityCalendar calendar) {
+        this.times = times;
+        this.calendar = calendar;
+    }
+
+    @GetMapping("/api/audit/times")
+    @Operation(
+            operationId = "auditTimes",
+            summary = "How long each step of a model took in all initiatives, and what waits there now; for auditors")
+    TimesJson all(@RequestParam(required = false) @Nullable String model) {
+        return json(times.show(new Asked(null, model)));
+    }
+
+    @GetMapping("/api/initiatives/{id}/times")
+    @Operation(
+            operationId = "initiativeTimes",
+            summary = "How long each step of a model took in an initiative, and what waits there now")
+    TimesJson ofInitiative(@PathVariable String id, @RequestParam(required = false) @Nullable String model) {
+        return json(times.show(new Asked(Ids.ofInitiative(id), model)));
+    }
+
+    private TimesJson json(Shown shown) {
+        return new TimesJson(
+                shown.model(),
+                shown.name(),
+                shown.lines().stream().map(this::json).toList());
+    }
+
+    private StepJson json(Line line) {
+        Taken taken = line.taken();
+        return new StepJson(
+                taken.element(),
+                line.name(),
+                taken.left(),
+                seconds(taken.median()),
+                seconds(taken.longest()),
+                taken.waiting(),
+                taken.since() == null ? null : calendar.at(taken.since()));
+    }
+
+    private static @Nullable Long seconds(@Nullable Duration took) {
+        return took == null ? null : took.toSeconds();
+    }
+}

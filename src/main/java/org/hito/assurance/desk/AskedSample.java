@@ -1,0 +1,26 @@
+package org.hito.assurance.desk;
+
+import java.time.LocalDate;
+import java.util.Objects;
+import org.hito.platform.CommunityCalendar;
+import org.jspecify.annotations.Nullable;
+import org.springframework.format.annotation.DateTimeFormat;
+
+/** What an address asks to be drawn. Until yesterday unless it says so, so that no new decision changes what is drawn. */
+public record AskedSample(
+        @Nullable String seed,
+        @Nullable Integer size,
+        @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
+        @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate to) {
+
+    private static final int SIZE = 10;
+
+    public DecisionSample.Asked asked(CommunityCalendar calendar) {
+        LocalDate last = to == null ? calendar.today().minusDays(1) : to;
+        return new DecisionSample.Asked(
+                seed == null ? "" : seed.strip(),
+                Objects.requireNonNullElse(size, SIZE),
+                from == null ? last.minusYears(1).plusDays(1) : from,
+                last);
+    }
+}

@@ -1,0 +1,68 @@
+package org.hito.assurance.desk;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.council.decision.Decision;
+import org.hito.council.decision.DecisionRegister;
+import org.hito.dashboard.TrailDesk;
+import org.hito.platform.BadInput;
+import org.hito.platform.Sha256;
+import org.springframework.stereotype.Component;
+
+/**
+ * Decisions drawn to be looked into. Whoever knows the seed draws the same ones: they are ordered by the SHA-256 of the seed, a colon
+ * and the id of the decision, and the first are taken.
+ */
+@Component
+public class DecisionSample {
+
+    public static final int MOST = 100;
+
+    /**
+     * @param size how many are drawn, if there are so many
+     * @param to last day
+     */
+    public record Asked(String seed, int size, LocalDate from, LocalDate to) {}
+
+    /** @param among how many were decided in those days */
+    public record Drawn(List<Decision> decisions, int among) {}
+
+    private final TrailDesk desk;
+    private final DecisionRegister register;
+
+    DecisionSample(TrailDesk desk, DecisionRegister register) {
+        this.desk = desk;
+        this.register = register;
+    }
+
+    /** Refuses whoever may not draw, and what cannot be drawn. */
+    public void mayDraw(Asked asked) {
+        desk.mustAudit();
+        if (asked.size < 1 || asked.size > MOST) {
+            throw new BadInput("problem.bad-limit", MOST);
+        }
+    }
+
+    public Drawn draw(Asked asked) {
+        mayDraw(asked);
+        List<UUID> all = register.decided(asked.from, asked.to);
+        List<UUID> first = all.stream()
+                .map(it -> Map.entry(place(asked.seed, it), it))
+                .sorted(Map.Entry.comparingByKey())
+                .limit(asked.size)
+                .map(Map.Entry::getValue)
+                .toList();
+        return new Drawn(
+                register.all(first).stream()
+                        .sorted(Comparator.comparingInt(it -> first.indexOf(it.id())))
+                        .toList(),
+                all.size());
+    }
+
+    private static String place(String seed, UUID decision) {
+        return Sha256.hex(seed + ":" + decision);
+    }
+}

@@ -1,0 +1,245 @@
+package org.hito.assurance.desk;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.audit.HistorySearch;
+import org.hito.audit.HistorySearch.Word;
+import org.hito.dashboard.InitiativeHistory;
+import org.hito.dashboard.InitiativeHistory.Told;
+import org.hito.dashboard.TrailDesk;
+import org.hito.platform.BadInput;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.hito.platform.web.AllTexts;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** One search over all histories, for the auditor. */
+@Component
+public class TrailSearch {
+
+    /** What auditors read and checked themselves would stand before everything else. */
+    private static final Set<String> READING = Set.of("audit.read", "audit.exported", "audit.verified");
+
+    private static final Set<String> NO_CHANGE =
+            Stream.concat(READING.stream(), Stream.of("access.refused")).collect(Collectors.toUnmodifiableSet());
+
+    private static final String ERASED = "audit.value-erased";
+
+    /** What was erased stands in its own entry and in one for each value. */
+    private static final Set<String> KEEPING = Set.of("keeping", ERASED);
+
+    /** What happened to the histories themselves: nobody read anything. */
+    private static final Set<String> UPKEEP = Set.of(
+            "upkeep",
+            "audit.copy-joined",
+            "audit.earlier-facts-told",
+            "audit.earlier-steps-recorded",
+            "audit.restored",
+            "audit.restored-elsewhere",
+            "audit.search-mended",
+            "audit.steps-recorded",
+            "audit.stopped-suddenly");
+
+    /** Who was given or lost a part in the community, a body or an initiative: told in the histories of all three. */
+    private static final Set<String> ROLES = Set.of(
+            "identity.role-given",
+            "identity.role-given-by-rule",
+            "identity.role-taken",
+            "identity.role-taken-by-rule",
+            "council.seat-given",
+            "council.seat-taken",
+            "council.substitute-given",
+            "council.substitute-taken",
+            "council.chair-elected",
+            "initiative.team-joined",
+            "initiative.team-left",
+            "initiative.stand-in-named",
+            "initiative.stand-in-over",
+            "initiative.succeeded",
+            "operation.director-appointed");
+
+    /** The same, and who was added, renamed, invited or let in; no sign-ins, tokens or passwords. */
+    private static final Set<String> PEOPLE = Stream.concat(
+                    ROLES.stream(),
+                    Stream.of(
+                            "identity.first-administrator-made",
+                            "identity.firm-account-changed",
+                            "identity.firm-account-opened",
+                            "identity.invitation-withdrawn",
+                            "identity.newcomer-let-in",
+                            "identity.person-added",
+                            "identity.person-came",
+                            "identity.person-changed",
+                            "identity.person-disabled",
+                            "identity.person-enabled",
+                            "identity.person-invited",
+                            "keeping.data-erased"))
+            .collect(Collectors.toUnmodifiableSet());
+
+    /** Pages of entries that are told where none has all words. */
+    private static final int TOLD = 10;
+
+    /** Shorter ones are words. */
+    private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{10,64}");
+
+    /**
+     * What is asked for; nulls leave a side open.
+     *
+     * @param words all of which an entry has: in its sentence, its data, or the names of who and what it tells of
+     * @param person username or name of who did it, or of whom it tells
+     * @param to last day
+     * @param reading whether readings by auditors are wanted as well
+     * @param about id of the thing or person of which they tell
+     */
+    public record Asked(
+            @Nullable String words,
+            @Nullable String kind,
+            @Nullable String person,
+            @Nullable LocalDate from,
+            @Nullable LocalDate to,
+            boolean reading,
+            @Nullable UUID about) {
+
+        /** Entries are found by letters and digits. */
+        public boolean signsAlone() {
+            return words != null && TypedText.isSigns(words);
+        }
+    }
+
+    private final TrailDesk desk;
+    private final HistorySearch search;
+    private final InitiativeHistory sentences;
+    private final TypedWords words;
+    private final VotedMatters matters;
+    private final CommunityCalendar calendar;
+    private final AllTexts texts;
+
+    TrailSearch(
+            TrailDesk desk,
+            HistorySearch search,
+            InitiativeHistory sentences,
+            TypedWords words,
+            VotedMatters matters,
+            CommunityCalendar calendar,
+            AllTexts texts) {
+        this.desk = desk;
+        this.search = search;
+        this.sentences = sentences;
+        this.words = words;
+        this.matters = matters;
+        this.calendar = calendar;
+        this.texts = texts;
+    }
+
+    /** What can be asked for as a kind. */
+    public SortedSet<String> kinds() {
+        return texts.behind("portfolio.history.kind.");
+    }
+
+    /** The kind by which an event is found, other than those that tell of people. */
+    public static String kind(String event) {
+        if (event.equals(ERASED)) {
+            return "keeping";
+        }
+        return UPKEEP.contains(event) ? "upkeep" : event.replaceFirst("\\..*", "");
+    }
+
+    /** Newest first. A fingerprint finds its entry, those that rest on the file that has it, and those that tell it. */
+    public PageOf<Told> page(Asked asked, @Nullable String after, int limit) {
+        return pages(asked, limit).apply(after);
+    }
+
+    /** The same for whoever reads on, by the key behind which a page begins: what the words stand for is found out once. */
+    public Function<@Nullable String, PageOf<Told>> pages(Asked asked, int limit) {
+        desk.mustAudit();
+        if (asked.kind() != null && !kinds().contains(asked.kind())) {
+            throw new BadInput("problem.bad-choice", "kind", String.join(", ", kinds()));
+        }
+        if (asked.signsAlone()) {
+            return after -> new PageOf<>(List.of(), null);
+        }
+        List<TypedText.Part> parts =
+                words.parts(asked.words() == null ? "" : asked.words().strip());
+        List<Word> found = parts.stream().map(this::word).toList();
+        HistorySearch.Sought sought = sought(asked, found);
+        return after -> {
+            PageOf<Told> page = search.page(sought, after, limit).with(sentences::told);
+            return after == null && page.items().isEmpty() && parts.size() > 1
+                    ? told(sought(asked, List.of(words.likeliest(found))), parts, limit)
+                    : page;
+        };
+    }
+
+    private Word word(TypedText.Part part) {
+        Word word = words.word(part);
+        return FINGERPRINT.matcher(part.plain()).matches()
+                ? new Word(
+                        word.patterns(),
+                        word.exactly(),
+                        word.events(),
+                        word.things(),
+                        search.withFingerprint(part.plain()))
+                : word;
+    }
+
+    private static Set<String> kinds(@Nullable String asked) {
+        if (asked == null) {
+            return Set.of();
+        }
+        return switch (asked) {
+            case "person" -> PEOPLE;
+            case "role" -> ROLES;
+            case "keeping" -> KEEPING;
+            case "audit" -> READING;
+            case "upkeep" -> UPKEEP;
+            default -> Set.of(asked);
+        };
+    }
+
+    /** Whoever was refused a thing changed nothing about it. */
+    private static Set<String> without(Asked asked) {
+        if (asked.reading() || "audit".equals(asked.kind())) {
+            return Set.of();
+        }
+        return asked.about() == null || "access".equals(asked.kind()) ? READING : NO_CHANGE;
+    }
+
+    private HistorySearch.Sought sought(Asked asked, List<Word> found) {
+        UUID thing = asked.about();
+        Optional<Word> about = Optional.ofNullable(thing).flatMap(words::about);
+        return new HistorySearch.Sought(
+                Stream.concat(found.stream(), about.stream()).toList(),
+                thing != null && about.isEmpty() ? matters.all(thing) : null,
+                desk.who(asked.person()),
+                kinds(asked.kind()),
+                without(asked),
+                asked.from() == null ? null : calendar.startOf(asked.from()),
+                asked.to() == null ? null : calendar.startOf(asked.to().plusDays(1)));
+    }
+
+    /** Some words stand in no entry, such as what a step was about: the newest are told, and those whose sentence has all are taken. */
+    private PageOf<Told> told(HistorySearch.Sought sought, List<TypedText.Part> parts, int limit) {
+        List<Told> found = new ArrayList<>();
+        String next = null;
+        for (int pages = 0; pages < TOLD && found.size() < limit && (pages == 0 || next != null); pages++) {
+            PageOf<Told> page = search.page(sought, next, PageLimit.MAX).with(sentences::told);
+            page.items().stream()
+                    .filter(it -> TypedText.says(it.sentence(), parts))
+                    .limit(limit - found.size())
+                    .forEach(found::add);
+            next = page.next();
+        }
+        return new PageOf<>(found, null);
+    }
+}

@@ -1,0 +1,203 @@
+package org.hito.assurance.desk;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.audit.HistorySearch.Word;
+import org.hito.council.body.Bodies;
+import org.hito.council.body.Body;
+import org.hito.dashboard.FormWords;
+import org.hito.identity.People;
+import org.hito.identity.PeopleDirectory;
+import org.hito.initiative.InitiativeList;
+import org.hito.platform.CommunityProfile;
+import org.hito.platform.PageLimit;
+import org.hito.platform.SearchWords;
+import org.hito.platform.web.AllTexts;
+import org.hito.project.register.ProjectList;
+import org.hito.workflow.engine.Models;
+import org.hito.workflow.task.TaskThings;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/**
+ * What a typed word can stand for in the trail, which keeps people, things and steps by their ids and tells them in the reader's
+ * language.
+ */
+@Component
+class TypedWords {
+
+    private static final String SENTENCE = "trail.";
+    private static final String STEP = "task.";
+
+    /** Who acted where nobody did, as sentences say it and as the index has it. */
+    private static final String THE_SYSTEM = "audit.process";
+
+    private static final String NOBODY = "";
+    private static final Pattern CONSTANT = Pattern.compile("(?:[A-Z]\\w*|status)\\.([A-Z][A-Z_]+)");
+
+    private static final Pattern REFUSED = Pattern.compile(
+            "^(place\\.(?:part\\.)?|problem\\.title\\.|problem\\.|form\\.error\\.\\w+\\.)([a-z0-9.-]+)$");
+
+    /** An address goes on behind the part that its sentence names, as where something new was to be made. */
+    private static final List<String> BEHIND_PLACE = List.of("\"", "/", "?", ".");
+
+    /** A brief form of a sentence, or one without what is secret, tells the same event. */
+    private static final Pattern FORM_OF_SENTENCE = Pattern.compile("\\.(brief|secret|in-form)$");
+
+    private final AllTexts texts;
+    private final Models models;
+    private final FormWords forms;
+    private final PeopleDirectory people;
+    private final People accounts;
+    private final InitiativeList initiatives;
+    private final ProjectList projects;
+    private final Bodies bodies;
+    private final TaskThings tasks;
+    private final VotedMatters matters;
+    private final CommunityProfile community;
+
+    TypedWords(
+            AllTexts texts,
+            Models models,
+            FormWords forms,
+            PeopleDirectory people,
+            People accounts,
+            InitiativeList initiatives,
+            ProjectList projects,
+            Bodies bodies,
+            TaskThings tasks,
+            VotedMatters matters,
+            CommunityProfile community) {
+        this.texts = texts;
+        this.models = models;
+        this.forms = forms;
+        this.people = people;
+        this.accounts = accounts;
+        this.initiatives = initiatives;
+        this.projects = projects;
+        this.bodies = bodies;
+        this.tasks = tasks;
+        this.matters = matters;
+        this.community = community;
+    }
+
+    List<TypedText.Part> parts(String typed) {
+        return TypedText.parts(typed, LocaleContextHolder.getLocale(), community.zone());
+    }
+
+    /**
+     * Entries that have it in their data, are of its history or of a vote by it or on it; what a person did is not about them. Nothing
+     * where it has too many votes to name them.
+     */
+    Optional<Word> about(UUID thing) {
+        if (accounts.find(thing).isPresent()) {
+            return Optional.of(new Word(List.of("%" + thing + "%"), Set.of(), Set.of()));
+        }
+        return matters.few(thing).map(it -> new Word(List.of(), Set.of(), it));
+    }
+
+    /**
+     * Entries whose sentences are likeliest to have these words where their data do not: of events whose sentence has most of them, and of
+     * steps, which do not keep what they were about.
+     */
+    Word likeliest(List<Word> words) {
+        Map<String, Long> had = words.stream()
+                .flatMap(it -> it.events().stream())
+                .collect(Collectors.groupingBy(it -> it, Collectors.counting()));
+        long most = had.values().stream().mapToLong(it -> it).max().orElse(0);
+        return new Word(
+                List.of(),
+                Stream.concat(
+                                had.entrySet().stream()
+                                        .filter(it -> it.getValue() == most)
+                                        .map(Map.Entry::getKey),
+                                texts.behind(SENTENCE + STEP).stream().map(it -> STEP + it))
+                        .collect(Collectors.toSet()),
+                Set.of());
+    }
+
+    Word word(TypedText.Part part) {
+        String word = part.plain();
+        if (part.amount() != null) {
+            return new Word(List.of(), part.amount(), Set.of(), Set.of(), List.of());
+        }
+        Locale locale = LocaleContextHolder.getLocale();
+        Set<String> keys = texts.saying(word, locale);
+        return new Word(
+                Stream.concat(
+                                Stream.concat(Stream.of(word), part.kept().stream())
+                                        .flatMap(it -> Stream.of(SearchWords.patterns(it))),
+                                Stream.of(
+                                                Stream.of(
+                                                                constants(keys),
+                                                                steps(word, locale),
+                                                                forms.called(word).stream()
+                                                                        .map(TypedWords::escaped))
+                                                        .flatMap(it -> it)
+                                                        .map(it -> "%\"" + it + "\"%"),
+                                                refused(keys),
+                                                matters.titled(word, locale).stream())
+                                        .flatMap(it -> it))
+                        .toList(),
+                Stream.concat(
+                                keys.stream()
+                                        .filter(it -> it.startsWith(SENTENCE))
+                                        .map(it -> FORM_OF_SENTENCE
+                                                .matcher(it.substring(SENTENCE.length()))
+                                                .replaceFirst("")),
+                                keys.contains(THE_SYSTEM) ? Stream.of(NOBODY) : Stream.empty())
+                        .collect(Collectors.toSet()),
+                things(word, locale));
+    }
+
+    /** Constants are kept by name, and told by their text. */
+    private static Stream<String> constants(Set<String> keys) {
+        return keys.stream()
+                .flatMap(it -> CONSTANT.matcher(it).results())
+                .map((MatchResult it) -> escaped(it.group(1)));
+    }
+
+    /** What was refused is kept by its address, and why by the key of a sentence. */
+    private static Stream<String> refused(Set<String> keys) {
+        return keys.stream()
+                .flatMap(it -> REFUSED.matcher(it).results())
+                .flatMap(it -> it.group(1).startsWith("place.")
+                        ? BEHIND_PLACE.stream().map(end -> "%/" + escaped(it.group(2)) + end + "%")
+                        : Stream.of("%\"" + (it.group(1).equals("problem.title.") ? "" : escaped(it.group(1)))
+                                + escaped(it.group(2)) + "\"%"));
+    }
+
+    private Stream<String> steps(String word, Locale locale) {
+        return models.processes().stream()
+                .flatMap(it -> models.steps(it, locale).stream())
+                .filter(it -> SearchWords.plain(it.name()).contains(word))
+                .map(it -> escaped(it.id()));
+    }
+
+    private static String escaped(String id) {
+        return id.toLowerCase(Locale.ROOT).replace("_", "\\_");
+    }
+
+    private Set<UUID> things(String word, Locale locale) {
+        Set<UUID> found = new HashSet<>(matters.called(word, locale));
+        people.page(word, null, null, PageLimit.MAX).items().forEach(it -> found.add(it.id()));
+        found.addAll(initiatives.called(word, PageLimit.MAX));
+        List<UUID> called = projects.called(word, PageLimit.MAX);
+        found.addAll(called);
+        found.addAll(tasks.ofProjects(called));
+        bodies.all().stream()
+                .filter(it -> SearchWords.plain(it.name()).contains(word))
+                .map(Body::id)
+                .forEach(found::add);
+        return found;
+    }
+}

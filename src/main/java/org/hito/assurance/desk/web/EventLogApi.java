@@ -1,0 +1,50 @@
+package org.hito.assurance.desk.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.UUID;
+import org.hito.assurance.desk.EventLog;
+import org.hito.dashboard.ReadingTrail;
+import org.hito.platform.Ids;
+import org.jspecify.annotations.Nullable;
+import org.springframework.format.annotation.DateTimeFormat;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The histories for tools that find out how work really went. */
+@RestController
+class EventLogApi {
+
+    private final EventLog log;
+    private final ReadingTrail reading;
+
+    EventLogApi(EventLog log, ReadingTrail reading) {
+        this.log = log;
+        this.reading = reading;
+    }
+
+    @GetMapping("/api/audit/events.ocel.json")
+    @Operation(
+            operationId = "auditEventLog",
+            summary =
+                    "OCEL 2.0 of the history of an initiative, or of all histories for auditors; from and to are days, both included")
+    void events(
+            @RequestParam(required = false) @Nullable String initiative,
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate to,
+            HttpServletResponse response)
+            throws IOException {
+        UUID of = initiative == null || initiative.isBlank() ? null : Ids.ofInitiative(initiative);
+        EventLog.Asked asked = new EventLog.Asked(of, from, to);
+        log.mayRead(asked);
+        reading.exported("/api/audit/events.ocel.json" + (of == null ? "" : "?initiative=" + of), "ocel");
+        response.setContentType("application/json");
+        response.setCharacterEncoding(StandardCharsets.UTF_8);
+        response.setHeader("Content-Disposition", "attachment; filename=\"events.ocel.json\"");
+        log.write(asked, response.getWriter());
+    }
+}

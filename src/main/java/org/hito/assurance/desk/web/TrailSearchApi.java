@@ -1,0 +1,38 @@
+package org.hito.assurance.desk.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import org.hito.assurance.desk.TrailSearch;
+import org.hito.dashboard.web.EntryJson;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.jspecify.annotations.Nullable;
+import org.springdoc.core.annotations.ParameterObject;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The search over all histories for programs. */
+@RestController
+class TrailSearchApi {
+
+    private final TrailSearch search;
+    private final CommunityCalendar calendar;
+
+    TrailSearchApi(TrailSearch search, CommunityCalendar calendar) {
+        this.search = search;
+        this.calendar = calendar;
+    }
+
+    @GetMapping("/api/audit/search")
+    @Operation(
+            operationId = "auditSearch",
+            summary =
+                    "Entries of all histories that have these words, newest first; from and to are days, both included")
+    PageOf<EntryJson> search(
+            @ParameterObject AskedTrail asked,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
+        return search.page(asked.asked(), after, PageLimit.of(limit)).map(it -> EntryJson.of(it, calendar));
+    }
+}

@@ -1,0 +1,56 @@
+package org.hito.assurance.desk.web;
+
+import java.util.Map;
+import org.hito.assurance.desk.TrailSearch;
+import org.hito.dashboard.InitiativeHistory.Told;
+import org.hito.dashboard.TrailNames;
+import org.hito.dashboard.web.HistoryLine;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** One search over all histories: what is found stands in sentences, each with the history that it is of. */
+@Controller
+class TrailSearchPages {
+
+    /**
+     * @param history that it is of
+     * @param origin network address that it came from, where that is on record
+     */
+    record Found(HistoryLine line, String history, @Nullable Object origin) {}
+
+    private final TrailSearch search;
+    private final TrailNames names;
+
+    TrailSearchPages(TrailSearch search, TrailNames names) {
+        this.search = search;
+        this.names = names;
+    }
+
+    @GetMapping("/audit/search")
+    String search(AskedTrail asked, @RequestParam(required = false) @Nullable String after, Model model) {
+        PageOf<Told> page = search.page(asked.asked(), after, PageLimit.DEFAULT);
+        Map<String, String> histories =
+                names.said(page.items().stream().map(it -> it.entry().stream()).toList());
+        model.addAttribute("asked", asked.asked());
+        model.addAttribute("about", asked.about() == null ? null : names.ofThing(asked.about()));
+        model.addAttribute("kinds", search.kinds());
+        model.addAttribute("query", asked.query());
+        model.addAttribute(
+                "lines",
+                page.items().stream()
+                        .map(it -> new Found(
+                                HistoryLine.of(it, it.path()),
+                                histories.getOrDefault(it.entry().stream(), ""),
+                                it.entry().data() == null
+                                        ? null
+                                        : it.entry().data().get("origin")))
+                        .toList());
+        model.addAttribute("next", page.next());
+        return "portfolio/audit-search";
+    }
+}

@@ -1,0 +1,85 @@
+package org.hito.assurance.finding;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Something that an auditor wants mended or explained.
+ *
+ * @param number in the community, without gaps
+ * @param entry of the trail that it is about, as its stream and number, or null
+ * @param owner who answers
+ * @param steps what was answered and what the auditor said to it, oldest first
+ */
+public record Finding(
+        UUID id,
+        int number,
+        String title,
+        String words,
+        @Nullable String entry,
+        UUID owner,
+        LocalDate due,
+        UUID writer,
+        Instant writtenAt,
+        List<Step> steps) {
+
+    private static final String INITIATIVE = "initiative:";
+
+    public enum Status {
+        OPEN,
+        ANSWERED,
+        CLOSED
+    }
+
+    public enum Act {
+        ANSWERED(Status.ANSWERED),
+        /** Something is still missing. */
+        RETURNED(Status.OPEN),
+        CLOSED(Status.CLOSED);
+
+        private final Status then;
+
+        Act(Status then) {
+            this.then = then;
+        }
+    }
+
+    @Schema(name = "FindingStep")
+    public record Step(Act act, String words, UUID person, Instant at) {}
+
+    @JsonProperty
+    public Status status() {
+        return steps.isEmpty() ? Status.OPEN : steps.get(steps.size() - 1).act().then;
+    }
+
+    /** Whoever answers it or did so once. */
+    boolean isOf(UUID person) {
+        return owner.equals(person)
+                || steps.stream().anyMatch(it -> it.act == Act.ANSWERED && it.person.equals(person));
+    }
+
+    /** The answer that is judged or was accepted, or null while one is awaited. */
+    public @Nullable Step answer() {
+        return status() == Status.OPEN
+                ? null
+                : steps.stream()
+                        .filter(it -> it.act == Act.ANSWERED)
+                        .reduce((earlier, later) -> later)
+                        .orElse(null);
+    }
+
+    /** The page of the entry, or null. */
+    public @Nullable String entryPath() {
+        if (entry == null) {
+            return null;
+        }
+        return entry.startsWith(INITIATIVE)
+                ? "/initiatives/" + entry.substring(INITIATIVE.length()).replace("/", "/history/")
+                : "/audit/streams/" + entry;
+    }
+}

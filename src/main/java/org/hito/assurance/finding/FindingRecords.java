@@ -1,0 +1,100 @@
+package org.hito.assurance.finding;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.hito.audit.ErasedWords;
+import org.hito.audit.Stream;
+import org.hito.audit.TrailedRecords;
+import org.hito.audit.record.SummaryPages;
+import org.hito.audit.record.TrailedRows;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Where the trail holds what auditors found, who answers it until when, and what was said to it. */
+@Component
+class FindingRecords implements TrailedRecords, SummaryPages {
+
+    private static final String FINDING = "finding";
+    private static final String WRITTEN = "finding.written";
+    private static final String TEXT = "text";
+    private static final String WORDS = "words";
+
+    private final TrailedRows rows;
+    private final People people;
+
+    FindingRecords(TrailedRows rows, People people) {
+        this.rows = rows;
+        this.people = people;
+    }
+
+    @Override
+    public List<Kind> kinds() {
+        return List.of(
+                new Kind(
+                                FINDING,
+                                Set.of(WRITTEN),
+                                List.of(FINDING),
+                                List.of("number", TEXT, WORDS, "entry", "person", "due", AUTHOR, "setAt"),
+                                Match.LAST,
+                                of(
+                                        """
+                                        SELECT id AS finding, number, title AS text, words, entry, owner AS person, due, writer AS actor,
+                                          written_at AS "setAt" FROM finding
+                                        """),
+                                FindingRecords::said)
+                        .since(TEXT, WORDS, "setAt"),
+                new Kind(
+                                FINDING,
+                                Set.of("finding.answered", "finding.returned", "finding.closed"),
+                                List.of(FINDING),
+                                List.of(STATUS, WORDS, AUTHOR, "givenAt"),
+                                Match.EACH,
+                                of(
+                                        """
+                                        SELECT finding, 'finding.' || lower(act) AS status, words, person AS actor, at AS "givenAt" FROM finding_step
+                                        """),
+                                FindingRecords::said)
+                        .since(WORDS, "givenAt"),
+                new Kind(
+                        FINDING,
+                        Set.of("finding.handed-on"),
+                        List.of(FINDING),
+                        List.of("person", "due", AUTHOR, "givenAt"),
+                        Match.EACH,
+                        of(
+                                """
+                                SELECT finding, owner AS person, due, given_by AS actor, at AS "givenAt" FROM finding_handover
+                                """)),
+                new Kind(
+                        FINDING,
+                        Set.of(WRITTEN, "finding.answered", "finding.returned", "finding.closed"),
+                        List.of(FINDING),
+                        List.of(STATUS),
+                        Match.LAST,
+                        of(
+                                """
+                                SELECT id AS finding, coalesce((SELECT 'finding.' || lower(act) FROM finding_step s WHERE s.finding = f.id
+                                  ORDER BY ordinal DESC LIMIT 1), 'finding.written') AS status FROM finding f
+                                """)));
+    }
+
+    private Rows of(String query) {
+        return rows.of("/findings/{id}", FINDING, query);
+    }
+
+    /** Words of somebody who was erased are gone from both. */
+    private static @Nullable Object said(String event, @Nullable Object value) {
+        return ErasedWords.areMarkedIn(value) ? UNTOLD : value;
+    }
+
+    /** Others see only their own, and would be told of what they do not see. */
+    @Override
+    public Optional<Summary> summary(String page) {
+        return page.equals("/findings") && people.current().has(Role.AUDITOR)
+                ? Optional.of(new Summary(Stream.SYSTEM, Set.of(FINDING)))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,49 @@
+package org.hito.assurance.finding.process;
+
+import java.util.Map;
+import org.hito.assurance.finding.Finding;
+import org.hito.assurance.finding.Finding.Act;
+import org.hito.assurance.finding.Findings;
+import org.hito.assurance.finding.SayToFinding;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskFacts;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The owner of a finding answers it, and once more where something was missing. */
+@Component
+class AnswerFindingHandler implements FormHandler<AnswerFindingForm> {
+
+    private final Findings findings;
+    private final SayToFinding say;
+    private final JsonMapper json;
+
+    AnswerFindingHandler(Findings findings, SayToFinding say, JsonMapper json) {
+        this.findings = findings;
+        this.say = say;
+        this.json = json;
+    }
+
+    @Override
+    public FormPrefill prefill(TaskFacts task) {
+        Finding it = findings.ofTask(task.businessKey());
+        ObjectNode data = json.createObjectNode().put("finding", it.words());
+        return it.steps().isEmpty()
+                ? new FormPrefill(data, Map.of(), Map.of("missing", "=true"))
+                : FormPrefill.of(data.put(
+                        "missing", it.steps().get(it.steps().size() - 1).words()));
+    }
+
+    @Override
+    public boolean beginsWithLastEntry() {
+        return false;
+    }
+
+    @Override
+    public Map<String, Object> submitted(TaskFacts task, AnswerFindingForm form) {
+        say.execute(findings.ofTask(task.businessKey()), Act.ANSWERED, form.answer());
+        return Map.of();
+    }
+}

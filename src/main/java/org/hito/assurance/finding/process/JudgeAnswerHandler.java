@@ -1,0 +1,48 @@
+package org.hito.assurance.finding.process;
+
+import java.util.Map;
+import org.hito.assurance.finding.Finding;
+import org.hito.assurance.finding.Finding.Act;
+import org.hito.assurance.finding.Findings;
+import org.hito.assurance.finding.SayToFinding;
+import org.hito.assurance.finding.process.JudgeAnswerForm.Decision;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskFacts;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Whoever wrote a finding closes it, or says what is missing. */
+@Component
+class JudgeAnswerHandler implements FormHandler<JudgeAnswerForm> {
+
+    private final Findings findings;
+    private final SayToFinding say;
+    private final JsonMapper json;
+
+    JudgeAnswerHandler(Findings findings, SayToFinding say, JsonMapper json) {
+        this.findings = findings;
+        this.say = say;
+        this.json = json;
+    }
+
+    @Override
+    public FormPrefill prefill(TaskFacts task) {
+        Finding it = findings.ofTask(task.businessKey());
+        return FormPrefill.of(json.createObjectNode()
+                .put("finding", it.words())
+                .put("answer", it.steps().get(it.steps().size() - 1).words()));
+    }
+
+    @Override
+    public boolean beginsWithLastEntry() {
+        return false;
+    }
+
+    @Override
+    public Map<String, Object> submitted(TaskFacts task, JudgeAnswerForm form) {
+        boolean closed = form.decision() == Decision.CLOSE;
+        say.execute(findings.ofTask(task.businessKey()), closed ? Act.CLOSED : Act.RETURNED, form.grounds());
+        return Map.of("settled", closed);
+    }
+}

@@ -1,0 +1,48 @@
+package org.hito.assurance.finding.web;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.hito.assurance.finding.Finding;
+import org.hito.assurance.finding.Findings;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.workflow.task.TaskAside;
+import org.hito.workflow.task.TaskFacts;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Beside the tasks of a finding: its page, with all that was said, and for auditors the entry that it is about. */
+@Component
+class FindingAside implements TaskAside {
+
+    private final Findings findings;
+    private final People people;
+    private final MessageSource texts;
+
+    FindingAside(Findings findings, People people, MessageSource texts) {
+        this.findings = findings;
+        this.people = people;
+        this.texts = texts;
+    }
+
+    @Override
+    public List<Section> beside(TaskFacts task) {
+        if (!task.process().equals("audit-finding")) {
+            return List.of();
+        }
+        Finding finding = findings.ofTask(task.businessKey());
+        List<Line> lines = new ArrayList<>();
+        lines.add(new Line(finding.title(), null, "/findings/" + finding.id()));
+        // who answers may not see every history: the page of the finding tells them as much of the entry as they may
+        // read
+        if (finding.entry() != null && people.current().has(Role.AUDITOR)) {
+            lines.add(new Line(say("finding.entry"), null, finding.entryPath()));
+        }
+        return List.of(new Section(say("finding.number", finding.number()), true, lines));
+    }
+
+    private String say(String key, Object... args) {
+        return texts.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

@@ -1,0 +1,129 @@
+package org.hito.assurance.integrity;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.audit.Difference;
+import org.hito.audit.RecordCheck;
+import org.hito.audit.Stream;
+import org.hito.audit.TrailVerifier;
+import org.hito.audit.TrailVerifier.Verdict;
+import org.hito.audit.record.EarlierRecords;
+import org.hito.audit.record.KnownDifferences;
+import org.hito.dashboard.ListsBesideTrail;
+import org.hito.dashboard.ReadingTrail;
+import org.hito.dashboard.TrailDesk;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.workflow.history.HistoryCheck;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/** The checks that an auditor can ask for. Each is logged with its result, and none passes while a known difference concerns it. */
+@Component
+public class IntegrityCheck {
+
+    /** For comparing earlier days; the remaining ones are compared in the background. */
+    private static final Duration WHILE_WAITING = Duration.ofSeconds(2);
+
+    /** The result of "Check all". */
+    public record Everything(List<Verdict> chains, List<Difference> differences) {}
+
+    private final TrailDesk desk;
+    private final InitiativeAccess access;
+    private final TrailVerifier verifier;
+    private final RecordCheck records;
+    private final EarlierRecords earlier;
+    private final KnownDifferences known;
+    private final HistoryCheck history;
+    private final ReadingTrail reading;
+    private final ObjectProvider<ListsBesideTrail> lists;
+
+    IntegrityCheck(
+            TrailDesk desk,
+            InitiativeAccess access,
+            TrailVerifier verifier,
+            RecordCheck records,
+            EarlierRecords earlier,
+            KnownDifferences known,
+            HistoryCheck history,
+            ReadingTrail reading,
+            ObjectProvider<ListsBesideTrail> lists) {
+        this.desk = desk;
+        this.access = access;
+        this.verifier = verifier;
+        this.records = records;
+        this.earlier = earlier;
+        this.known = known;
+        this.history = history;
+        this.reading = reading;
+        this.lists = lists;
+    }
+
+    /**
+     * Recomputes the chain of an initiative and compares its records and process steps.
+     *
+     * @param path what the audit log names as checked
+     */
+    public Integrity initiative(UUID id, String path) {
+        access.visible(id);
+        desk.mustAudit();
+        Stream stream = Stream.initiative(id);
+        Verdict chain = verifier.verify(stream);
+        records.compare(id);
+        records.on(ProcessRecords.timesOf(id));
+        Integrity result =
+                integrity(chain, known.all(), history.provenSince(id.toString()).orElse(null));
+        reading.verified(path, result.whole());
+        return result;
+    }
+
+    /** Recomputes every chain. Records are compared only if some are known to differ, since they may have been restored. */
+    public List<Integrity> streams() {
+        desk.mustAudit();
+        Map<String, Verdict> chains = new LinkedHashMap<>();
+        verifier.verifyAll().forEach(it -> chains.put(it.stream(), it));
+        if (!records.last().isEmpty()) {
+            records.compare();
+        }
+        List<Difference> differences = known.all();
+        // an inserted record may belong to a stream that has no entries
+        differences.forEach(it -> chains.putIfAbsent(it.stream(), new Verdict(it.stream(), 0, List.of(), List.of())));
+        Instant since = history.provenSince().orElse(null);
+        List<Integrity> results = chains.values().stream()
+                .map(it -> integrity(it, differences, it.stream().equals(Stream.SYSTEM.name()) ? since : null))
+                .toList();
+        reading.verified("/audit", results.stream().allMatch(Integrity::whole));
+        return results;
+    }
+
+    /** Compares all records and process steps with the audit log. */
+    public List<Difference> records() {
+        desk.mustAudit();
+        records.compare();
+        // a cached list must not go on saying that nothing was found
+        lists.forEach(ListsBesideTrail::makeAnew);
+        earlier.look(WHILE_WAITING);
+        List<Difference> differences = known.all();
+        reading.verified("/audit/records", differences.isEmpty());
+        return differences;
+    }
+
+    /** Recomputes every chain and compares all records. */
+    public Everything everything() {
+        desk.mustAudit();
+        List<Verdict> chains = verifier.verifyAll();
+        List<Difference> differences = records();
+        reading.verified("/audit", differences.isEmpty() && chains.stream().allMatch(Verdict::whole));
+        return new Everything(chains, differences);
+    }
+
+    private static Integrity integrity(Verdict chain, List<Difference> known, @Nullable Instant stepsProvenSince) {
+        Stream stream = new Stream(chain.stream());
+        return new Integrity(
+                chain, known.stream().filter(it -> it.concerns(stream)).toList(), stepsProvenSince);
+    }
+}

@@ -1,0 +1,141 @@
+package org.hito.assurance.integrity.web;
+
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.hito.audit.Difference;
+import org.hito.audit.History.Place;
+import org.hito.audit.RecordCheck;
+import org.hito.audit.record.KnownDifferences;
+import org.hito.audit.record.SummaryCheck;
+import org.hito.dashboard.DifferenceWords;
+import org.hito.dashboard.DifferenceWords.Line;
+import org.hito.dashboard.InitiativeHistory.Told;
+import org.hito.dashboard.TrailNames;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
+
+/** What tables and trail tell differently, in words. */
+@Component
+public class AuditDifferences {
+
+    /**
+     * A thing that shows other values than its history.
+     *
+     * @param history name of what the history is about
+     * @param spoiled whether its entry is not as it was written either, so that neither can be relied on
+     * @param said what the history tells of it, for auditors, or null; also where it is spoiled
+     * @param path of the page that shows it with both values, for auditors, or null
+     */
+    public record Thing(String kind, String history, boolean spoiled, @Nullable String said, @Nullable String path) {}
+
+    /** @param more how many there are besides */
+    public record Things(List<Thing> first, int more) {}
+
+    private static final int MOST = 10;
+
+    private final DifferenceWords words;
+    private final TrailNames trailNames;
+    private final RecordCheck check;
+    private final SummaryCheck summaries;
+    private final People people;
+    private final KnownDifferences known;
+
+    AuditDifferences(
+            DifferenceWords words,
+            TrailNames trailNames,
+            RecordCheck check,
+            SummaryCheck summaries,
+            People people,
+            KnownDifferences known) {
+        this.known = known;
+        this.words = words;
+        this.trailNames = trailNames;
+        this.check = check;
+        this.summaries = summaries;
+        this.people = people;
+    }
+
+    /**
+     * What a page shows otherwise than its history.
+     *
+     * @param lines both values, for auditors; others learn only that there are some
+     */
+    public record Shown(boolean any, List<Line> lines) {}
+
+    /** For auditors the records of the page are compared as it is opened, for others the last comparison tells. */
+    public Shown on(String page) {
+        if (isRefused() && !audits()) {
+            return new Shown(false, List.of());
+        }
+        Set<Difference> found = new LinkedHashSet<>();
+        boolean audits = audits();
+        if (audits) {
+            found.addAll(check.on(page));
+            found.addAll(summaries.on(page));
+        }
+        found.addAll(known.on(page));
+        return new Shown(!found.isEmpty(), audits && !found.isEmpty() ? words.lines(List.copyOf(found)) : List.of());
+    }
+
+    /** Some of what the last comparison found, of each kind one before there are two. What differs in several values is one thing. */
+    public Things things() {
+        Map<List<Object>, Difference> things = new LinkedHashMap<>();
+        known.all().forEach(it -> things.putIfAbsent(List.of(it.kind(), it.stream(), it.seq(), text(it.path())), it));
+        Map<String, Integer> ofKind = new HashMap<>();
+        Map<Difference, Integer> turns = new IdentityHashMap<>();
+        things.values().forEach(it -> turns.put(it, ofKind.merge(it.kind(), 1, Integer::sum)));
+        List<Difference> first = things.values().stream()
+                .sorted(Comparator.comparing(it -> turns.getOrDefault(it, 0)))
+                .limit(MOST)
+                .toList();
+        boolean audits = audits();
+        Map<Place, Told> said = audits ? words.said(first) : Map.of();
+        Set<Place> spoiled = words.spoiled(first.stream()
+                .filter(it -> it.seq() > 0)
+                .map(DifferenceWords::place)
+                .toList());
+        Map<String, String> histories = trailNames.said(
+                first.stream().map(Difference::stream).distinct().toList());
+        return new Things(
+                first.stream()
+                        .map(it -> new Thing(
+                                it.kind(),
+                                histories.getOrDefault(it.stream(), it.stream()),
+                                spoiled.contains(DifferenceWords.place(it)),
+                                spoiled.contains(DifferenceWords.place(it)) ? null : DifferenceWords.sentence(it, said),
+                                audits ? it.path() : null))
+                        .toList(),
+                things.size() - first.size());
+    }
+
+    /** Whoever may not see a thing learns nothing of it, neither that it is there nor that it was changed. */
+    private static boolean isRefused() {
+        HttpServletResponse answer =
+                RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes asked
+                        ? asked.getResponse()
+                        : null;
+        return answer != null
+                && (answer.getStatus() == HttpServletResponse.SC_NOT_FOUND
+                        || answer.getStatus() == HttpServletResponse.SC_FORBIDDEN);
+    }
+
+    private boolean audits() {
+        return people.current().has(Role.AUDITOR);
+    }
+
+    private static String text(@Nullable String value) {
+        return Objects.requireNonNullElse(value, "");
+    }
+}

@@ -1,0 +1,48 @@
+package org.hito.assurance.integrity.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import java.util.List;
+import org.hito.assurance.integrity.IntegrityCheck;
+import org.hito.audit.Difference;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Ids;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The integrity checks in the REST API; for auditors. */
+@RestController
+class VerificationApi {
+
+    private final IntegrityCheck check;
+    private final CommunityCalendar calendar;
+
+    VerificationApi(IntegrityCheck check, CommunityCalendar calendar) {
+        this.check = check;
+        this.calendar = calendar;
+    }
+
+    @GetMapping("/api/initiatives/{id}/history/verification")
+    @Operation(
+            operationId = "verifyInitiativeHistory",
+            summary = "Checks the audit entries, records and process steps of an initiative; for auditors")
+    VerdictJson initiative(@PathVariable String id) {
+        return VerdictJson.of(check.initiative(Ids.ofInitiative(id), "/api/initiatives/" + id), calendar);
+    }
+
+    @GetMapping("/api/audit/verification")
+    @Operation(
+            operationId = "auditVerification",
+            summary = "Recomputes every stream; one with a known difference is not whole either; for auditors")
+    List<VerdictJson> streams() {
+        return check.streams().stream().map(it -> VerdictJson.of(it, calendar)).toList();
+    }
+
+    @GetMapping("/api/audit/records")
+    @Operation(
+            operationId = "auditRecords",
+            summary = "Compares all records and process steps with the audit log and lists what differs; for auditors")
+    List<Difference> records() {
+        return check.records();
+    }
+}

@@ -1,0 +1,64 @@
+package org.hito.assurance.integrity.web;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.hito.assurance.integrity.Integrity;
+import org.hito.assurance.integrity.IntegrityCheck;
+import org.hito.audit.TrailAlarm;
+import org.hito.audit.TrailVerifier.Verdict;
+import org.hito.audit.record.SearchCheck;
+import org.hito.dashboard.DifferenceWords;
+import org.hito.initiative.InitiativeFrame;
+import org.hito.initiative.InitiativeFrames;
+import org.hito.platform.Ids;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+
+/** The integrity check of one initiative and of everything; for auditors. */
+@Controller
+class VerificationPages {
+
+    private final IntegrityCheck check;
+    private final InitiativeFrames frames;
+    private final DifferenceWords words;
+    private final SearchCheck search;
+
+    VerificationPages(IntegrityCheck check, InitiativeFrames frames, DifferenceWords words, SearchCheck search) {
+        this.check = check;
+        this.frames = frames;
+        this.words = words;
+        this.search = search;
+    }
+
+    @GetMapping("/initiatives/{id}/history/verification")
+    String initiative(@PathVariable String id, Model model) {
+        InitiativeFrame frame = frames.of(Ids.ofInitiative(id));
+        Integrity integrity = check.initiative(frame.id(), frame.path());
+        model.addAttribute("initiative", frame);
+        model.addAttribute("integrity", integrity);
+        model.addAttribute("differences", words.lines(integrity.differences()));
+        return "portfolio/verification";
+    }
+
+    @GetMapping("/audit/verification")
+    String everything(Model model) {
+        // read first: what this check repairs is listed as a difference, not as repaired
+        List<TrailAlarm> repaired = search.mended();
+        IntegrityCheck.Everything result = check.everything();
+        List<Verdict> chains = result.chains();
+        model.addAttribute("verdicts", chains);
+        model.addAttribute(
+                "entries", chains.stream().mapToLong(Verdict::entries).sum());
+        model.addAttribute("broken", chains.stream().filter(it -> !it.whole()).toList());
+        model.addAttribute(
+                "mended",
+                Stream.concat(
+                                chains.stream().filter(Verdict::whole).flatMap(it -> it.mended().stream()),
+                                repaired.stream())
+                        .toList());
+        model.addAttribute("differences", words.lines(result.differences()));
+        return "portfolio/audit-verification";
+    }
+}

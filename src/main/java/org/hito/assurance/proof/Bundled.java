@@ -1,0 +1,32 @@
+package org.hito.assurance.proof;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.hito.platform.Sha256;
+import org.springframework.core.io.ClassPathResource;
+
+/** Files that lie in every proof as they are. */
+enum Bundled {
+    README("README.txt"),
+    STYLE("style.css"),
+    PAGE("check.html"),
+    PROGRAM("Verify.java");
+
+    private final byte[] content;
+
+    Bundled(String name) {
+        try {
+            content = new ClassPathResource("proof/" + name).getContentAsByteArray();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    byte[] bytes() {
+        return content.clone();
+    }
+
+    String sha256() {
+        return Sha256.hex(content);
+    }
+}

@@ -1,0 +1,177 @@
+package org.hito.assurance.proof;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.hito.audit.HeldValue;
+import org.hito.audit.Stream;
+import org.hito.council.item.ItemTitles;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundList;
+import org.hito.platform.web.Moments;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.thymeleaf.ITemplateEngine;
+import org.thymeleaf.context.Context;
+
+/**
+ * The decisions in the proof of everything, and votes that ended without one: a list by body and day, and a page of each with its votes,
+ * papers and entry.
+ */
+@Component
+class DecisionsOfProof {
+
+    private static final Locale SPANISH = Locale.forLanguageTag("es");
+
+    /**
+     * @param path of its page
+     * @param outcome key of the word for it
+     */
+    public record Line(String path, String title, String day, String outcome) {}
+
+    private final ITemplateEngine templates;
+    private final RoundList rounds;
+    private final VotesInWords votes;
+    private final FilesOfItem files;
+    private final ListedPapers listed;
+    private final ItemTitles titles;
+    private final Moments moments;
+
+    DecisionsOfProof(
+            ITemplateEngine templates,
+            RoundList rounds,
+            VotesInWords votes,
+            FilesOfItem files,
+            ListedPapers listed,
+            ItemTitles titles,
+            Moments moments) {
+        this.templates = templates;
+        this.rounds = rounds;
+        this.votes = votes;
+        this.files = files;
+        this.listed = listed;
+        this.titles = titles;
+        this.moments = moments;
+    }
+
+    /** By the name of the body, in the order of their days. */
+    Map<String, List<Line>> list(Scope scope, Locale language) {
+        return scope.decisions().stream()
+                .collect(Collectors.groupingBy(
+                        ToldDecision::body,
+                        LinkedHashMap::new,
+                        Collectors.mapping(
+                                it -> new Line(
+                                        path(it, language), titles.say(it.title()), moments.day(it.at()), it.outcome()),
+                                Collectors.toList())));
+    }
+
+    private static String path(ToldDecision decision, Locale language) {
+        return "decisions/" + decision.round() + ReadablePages.ending(language);
+    }
+
+    /** One after the other, so that their number does not matter. */
+    void write(Contents contents, List<Locale> languages, ProofZip zip) throws IOException {
+        if (contents.scope().decisions().isEmpty()) {
+            return;
+        }
+        PapersByStem papers = new PapersByStem(contents.papers());
+        Map<String, HeldValue> last = new HashMap<>();
+        contents.records().stream()
+                .filter(it -> it.seq() > 0 && it.ids().containsKey("round"))
+                .forEach(it -> last.merge(
+                        it.ids().getOrDefault("round", ""), it, (one, other) -> one.seq() < other.seq() ? other : one));
+        for (ToldDecision decision : contents.scope().decisions()) {
+            List<Round> asked = rounds.ofItem(decision.item()).stream()
+                    .filter(it -> !it.open())
+                    .toList();
+            List<Paper> own = papers.of(
+                    decision, asked.isEmpty() ? Set.of() : files.of(asked.get(0).item(), asked));
+            for (Locale language : languages) {
+                zip.add(
+                        path(decision, language),
+                        page(
+                                decision,
+                                asked,
+                                own,
+                                contents.papers(),
+                                last.get(decision.round().toString()),
+                                language));
+            }
+        }
+    }
+
+    private byte[] page(
+            ToldDecision decision,
+            List<Round> asked,
+            List<Paper> papers,
+            List<Paper> all,
+            @Nullable HeldValue last,
+            Locale language) {
+        return InLanguage.of(language, () -> {
+            Map<String, Object> values = new HashMap<>();
+            values.put("language", language.getLanguage());
+            values.put("name", titles.say(decision.title()));
+            values.put("body", decision.body());
+            values.put("index", ReadablePages.index(language));
+            values.put(
+                    "other",
+                    path(decision, language.getLanguage().equals("es") ? Locale.ENGLISH : SPANISH)
+                            .replace("decisions/", ""));
+            values.put("votes", votes.of(asked, it -> true, all));
+            values.put("papers", listed.of(papers, language));
+            values.put(
+                    "entry",
+                    last == null
+                            ? null
+                            : ReadablePages.history(new Stream(last.stream()), language) + "#" + last.seq());
+            return templates
+                    .process("proof/decision", new Context(language, values))
+                    .getBytes(UTF_8);
+        });
+    }
+
+    /** What is the same paper in several languages and forms has the same path up to its first dot. */
+    private static class PapersByStem {
+
+        private final Map<String, List<Paper>> stems;
+        private final Map<String, Set<String>> items = new HashMap<>();
+
+        PapersByStem(List<Paper> papers) {
+            stems = papers.stream()
+                    .collect(Collectors.groupingBy(it -> stem(it.path()), LinkedHashMap::new, Collectors.toList()));
+            papers.stream().filter(it -> it.of().containsKey("item")).forEach(it -> items.computeIfAbsent(
+                            it.of().getOrDefault("item", ""), item -> new TreeSet<>())
+                    .add(stem(it.path())));
+        }
+
+        private static String stem(String path) {
+            return path.replaceFirst("\\..*", "");
+        }
+
+        /**
+         * What the body had before it, the minutes, and what was shown to it later.
+         *
+         * @param files ids, also of what is no file
+         */
+        List<Paper> of(ToldDecision decision, Set<String> files) {
+            List<String> own =
+                    new ArrayList<>(items.getOrDefault(decision.item().toString(), Set.of()));
+            decision.minutes().forEach(it -> own.add("minutes/" + it));
+            files.stream().sorted().forEach(it -> own.add("files/" + it));
+            return own.stream()
+                    .distinct()
+                    .flatMap(it -> stems.getOrDefault(it, List.of()).stream())
+                    .toList();
+        }
+    }
+}

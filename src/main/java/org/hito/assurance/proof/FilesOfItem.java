@@ -1,0 +1,52 @@
+package org.hito.assurance.proof;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.council.condition.ConditionList;
+import org.hito.council.condition.FollowedCondition;
+import org.hito.council.item.FrozenPapers;
+import org.hito.council.item.Item;
+import org.hito.council.round.Round;
+import org.hito.creation.dossier.FrozenDossier;
+import org.hito.creation.dossier.FrozenDossiers;
+import org.springframework.stereotype.Component;
+
+/** The evidence files that belong to what a body was asked. */
+@Component
+class FilesOfItem {
+
+    private static final Pattern NAMED = Pattern.compile("\"([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})\"");
+
+    private final FrozenDossiers dossiers;
+    private final List<FrozenPapers> papers;
+    private final ConditionList conditions;
+
+    FilesOfItem(FrozenDossiers dossiers, List<FrozenPapers> papers, ConditionList conditions) {
+        this.dossiers = dossiers;
+        this.papers = papers;
+        this.conditions = conditions;
+    }
+
+    /**
+     * Ids of those that lay before the body, that its dossier, sheets, plans and reports name, and with which conditions were met. Other
+     * ids that these name are among them.
+     */
+    Set<String> of(Item item, List<Round> asked) {
+        Stream<String> shown = conditions.ofRounds(asked.stream().map(Round::id).toList()).stream()
+                .map(FollowedCondition::evidence)
+                .filter(Objects::nonNull)
+                .flatMap(it -> it.documents().stream());
+        Stream<String> named = Stream.concat(
+                        dossiers.ofItem(item.id()).map(FrozenDossier::content).stream(),
+                        item.papers().stream()
+                                .flatMap(paper -> papers.stream().flatMap(it -> it.text(paper.href()).stream())))
+                .flatMap(it -> NAMED.matcher(it).results())
+                .map(it -> it.group(1));
+        Stream<String> given = item.papers().stream().map(it -> it.href().replaceFirst(".*/", ""));
+        return Stream.of(given, named, shown).flatMap(it -> it).collect(Collectors.toUnmodifiableSet());
+    }
+}

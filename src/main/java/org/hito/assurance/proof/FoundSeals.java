@@ -1,0 +1,180 @@
+package org.hito.assurance.proof;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.hito.audit.HistoryEntry;
+import org.hito.audit.Stream;
+import org.hito.creation.dossier.Submission;
+import org.hito.dashboard.TrailNames;
+import org.hito.platform.Ids;
+import org.jspecify.annotations.Nullable;
+
+/** Where the trail seals the papers of a proof, found entry by entry: the first that seals one is the one that counts. */
+final class FoundSeals {
+
+    private static final String SHA256 = "sha256";
+    private static final String SEALED = "model.sealed";
+    private static final String ANSWERED = "task.submitted";
+
+    private final Scope scope;
+    private final Set<String> items = new HashSet<>();
+
+    /** By the id of the document, by what the council was asked with a dossier, by the hash of the models. */
+    final Map<String, Place> files = new HashMap<>();
+
+    /** In the work of which project a document was attached, where it was one. */
+    final Map<String, UUID> projects = new HashMap<>();
+
+    final Map<String, Place> dossiers = new HashMap<>();
+    final Map<String, Place> deployments = new TreeMap<>();
+
+    /** Forms, models and tables by key and version. */
+    final Map<String, Place> models = new HashMap<>();
+
+    /** The first answers, or the first other entry of the proof, that name a document. */
+    final Map<String, Place> uses = new HashMap<>();
+
+    /** Other papers that bodies were given, by their hash: some have the same. */
+    final Map<String, List<Given>> given = new TreeMap<>();
+
+    /**
+     * @param name as it stood before the body
+     * @param address of its page, or null where the entry does not tell it
+     */
+    record Given(String item, String name, @Nullable String address, Place place) {}
+
+    /** Forms, models and tables that the entries name with their version. */
+    final SortedSet<String> references = new TreeSet<>();
+
+    FoundSeals(Scope scope) {
+        this.scope = scope;
+        scope.dossiers().stream().map(Submission::item).map(Object::toString).forEach(items::add);
+    }
+
+    /** Answers whether the entry seals something, so that it has to be signed. */
+    boolean find(Stream stream, HistoryEntry entry, boolean told) {
+        if (told && entry.reference() != null) {
+            references.add(entry.reference());
+        }
+        if (told) {
+            Ids.find(value(entry, "project")).ifPresent(it -> attached(entry, it));
+        }
+        if (told || entry.event().equals(ANSWERED)) {
+            used(stream, entry);
+        }
+        return switch (entry.event()) {
+            case "document.uploaded" -> file(stream, entry);
+            case "initiative.milestone-submitted" ->
+                items.contains(value(entry, "item")) && seal(dossiers, value(entry, "item"), stream, entry);
+            case "council.item-submitted" -> told && given(stream, entry);
+            case "model.deployed" -> told && seal(deployments, value(entry, SHA256), stream, entry);
+            case SEALED -> told && models(stream, entry);
+            default -> false;
+        };
+    }
+
+    /** Whether this entry is the first to seal one of these versions. */
+    boolean first(HistoryEntry entry, Set<String> versions) {
+        Map<?, ?> sealed = sealed(entry);
+        return versions.stream().anyMatch(it -> sealed.containsKey(it) && !models.containsKey(it));
+    }
+
+    private static Map<?, ?> sealed(HistoryEntry entry) {
+        return entry.event().equals(SEALED)
+                        && entry.data() != null
+                        && entry.data().get("models") instanceof Map<?, ?> versions
+                ? versions
+                : Map.of();
+    }
+
+    private boolean models(Stream stream, HistoryEntry entry) {
+        sealed(entry)
+                .forEach((version, sha256) -> models.putIfAbsent(
+                        String.valueOf(version),
+                        new Place(stream, entry.seq(), "data/models/" + version, String.valueOf(sha256))));
+        return true;
+    }
+
+    private boolean file(Stream stream, HistoryEntry entry) {
+        long found = entry.evidence().entrySet().stream()
+                .filter(it -> scope.files().test(it.getKey()))
+                .filter(it -> files.putIfAbsent(
+                                it.getKey(),
+                                new Place(stream, entry.seq(), "leaf/evidence/" + it.getKey(), it.getValue()))
+                        == null)
+                .count();
+        return found > 0;
+    }
+
+    private void attached(HistoryEntry entry, UUID project) {
+        TrailNames.ids(String.valueOf(entry.data()))
+                .filter(it -> files.containsKey(it.toString()))
+                .forEach(it -> projects.putIfAbsent(it.toString(), project));
+    }
+
+    private void used(Stream stream, HistoryEntry entry) {
+        if (!files.isEmpty()) {
+            TrailNames.ids(String.valueOf(entry.data()))
+                    .map(UUID::toString)
+                    .filter(files::containsKey)
+                    .forEach(it -> uses.putIfAbsent(it, new Place(stream, entry.seq(), "data")));
+        }
+    }
+
+    private boolean given(Stream stream, HistoryEntry entry) {
+        if (entry.data() != null && entry.data().get("papers") instanceof List<?> papers) {
+            for (int i = 0; i < papers.size(); i++) {
+                if (papers.get(i) instanceof Map<?, ?> paper) {
+                    given(
+                            stream,
+                            entry,
+                            paper.get("name"),
+                            Objects.toString(paper.get("path"), null),
+                            paper.get(SHA256),
+                            "data/papers/" + i + "/" + SHA256);
+                }
+            }
+        } else {
+            // what earlier versions entered; a place is a path, so that a name with a stroke has none
+            entry.evidence().forEach((name, hash) -> {
+                if (!name.contains("/")) {
+                    given(stream, entry, name, null, hash, "leaf/evidence/" + name);
+                }
+            });
+        }
+        return !entry.evidence().isEmpty();
+    }
+
+    private void given(
+            Stream stream,
+            HistoryEntry entry,
+            @Nullable Object name,
+            @Nullable String address,
+            @Nullable Object hash,
+            String place) {
+        String sha256 = String.valueOf(hash);
+        given.computeIfAbsent(sha256, it -> new ArrayList<>())
+                .add(new Given(
+                        value(entry, "item"),
+                        String.valueOf(name),
+                        address,
+                        new Place(stream, entry.seq(), place, sha256)));
+    }
+
+    private static boolean seal(Map<String, Place> seals, String of, Stream stream, HistoryEntry entry) {
+        return seals.putIfAbsent(of, new Place(stream, entry.seq(), "data/" + SHA256, value(entry, SHA256))) == null;
+    }
+
+    private static String value(HistoryEntry entry, String key) {
+        return entry.data() == null ? "" : String.valueOf(entry.data().get(key));
+    }
+}

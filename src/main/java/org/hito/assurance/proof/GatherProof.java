@@ -1,0 +1,109 @@
+package org.hito.assurance.proof;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.function.Predicate;
+import org.hito.audit.EraseValues;
+import org.hito.audit.HashedEntries;
+import org.hito.audit.HeldRecords;
+import org.hito.audit.HeldValue;
+import org.hito.audit.HistoryEntry;
+import org.hito.audit.Stream;
+import org.hito.audit.TrailedRecords.Kind;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Finds the entries, records and papers of a proof, as of one moment: what others commit meanwhile is no difference. */
+@Component
+class GatherProof {
+
+    /** Files are hashed where they are written, once. */
+    private static final String FILE = "file";
+
+    private final HashedEntries entries;
+    private final HeldRecords records;
+    private final PapersOfProof papers;
+    private final ModelsOfProof models;
+    private final TransactionTemplate moment;
+
+    GatherProof(
+            HashedEntries entries,
+            HeldRecords records,
+            PapersOfProof papers,
+            ModelsOfProof models,
+            PlatformTransactionManager transactions) {
+        this.entries = entries;
+        this.records = records;
+        this.papers = papers;
+        this.models = models;
+        this.moment = new TransactionTemplate(transactions);
+        moment.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+        moment.setReadOnly(true);
+    }
+
+    Contents of(Scope scope) {
+        return Objects.requireNonNull(moment.execute(status -> new Gathering(scope).contents()));
+    }
+
+    private final class Gathering {
+
+        private Scope scope;
+        private final FoundSeals seals;
+        private final ChosenEntries chosen = new ChosenEntries();
+        private final Map<String, Long> needed = new HashMap<>();
+        private final Map<Stream, Instant> since = new HashMap<>();
+
+        Gathering(Scope scope) {
+            this.scope = scope;
+            this.seals = new FoundSeals(scope);
+        }
+
+        Contents contents() {
+            scope.streams().forEach(this::read);
+            SortedSet<String> used = models.used(scope, seals);
+            if (!scope.streams().containsKey(Stream.MODELS)) {
+                Predicate<HistoryEntry> sealing = it -> seals.first(it, used);
+                scope = scope.with(Stream.MODELS, sealing);
+                read(Stream.MODELS, sealing);
+            }
+            List<HeldValue> held = new ArrayList<>();
+            Predicate<Kind> kinds =
+                    it -> !it.name().equals(FILE) && scope.kinds().test(it);
+            records.each(scope.streams().keySet(), kinds, it -> {
+                Stream stream = new Stream(it.stream());
+                if (scope.records().test(it) && (it.seq() == 0 || chosen.has(stream, it.seq()))) {
+                    held.add(it);
+                }
+            });
+            List<Paper> all = new ArrayList<>(papers.of(scope, seals, held));
+            all.addAll(models.of(used, seals));
+            return new Contents(scope, chosen, held, all, needed, since);
+        }
+
+        private void read(Stream stream, Predicate<HistoryEntry> told) {
+            entries.each(stream, Long.MAX_VALUE, it -> choose(stream, it.entry(), isTold(stream, it.entry(), told)));
+        }
+
+        /** Who reads an entry reads what stands in it since some of it was erased. */
+        private boolean isTold(Stream stream, HistoryEntry entry, Predicate<HistoryEntry> told) {
+            return EraseValues.erasedIn(entry).map(it -> chosen.has(stream, it)).orElseGet(() -> told.test(entry));
+        }
+
+        private void choose(Stream stream, HistoryEntry entry, boolean told) {
+            since.putIfAbsent(stream, entry.at());
+            if (told) {
+                chosen.add(stream, entry.seq());
+            }
+            if (seals.find(stream, entry, told) || told) {
+                needed.merge(stream.name(), entry.seq(), Math::max);
+            }
+        }
+    }
+}

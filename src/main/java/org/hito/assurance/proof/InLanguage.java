@@ -1,0 +1,22 @@
+package org.hito.assurance.proof;
+
+import java.util.Locale;
+import java.util.function.Supplier;
+import org.springframework.context.i18n.LocaleContext;
+import org.springframework.context.i18n.LocaleContextHolder;
+
+/** Says something in another language than that of whoever asked. */
+final class InLanguage {
+
+    private InLanguage() {}
+
+    static <T> T of(Locale language, Supplier<T> said) {
+        LocaleContext before = LocaleContextHolder.getLocaleContext();
+        LocaleContextHolder.setLocale(language);
+        try {
+            return said.get();
+        } finally {
+            LocaleContextHolder.setLocaleContext(before);
+        }
+    }
+}

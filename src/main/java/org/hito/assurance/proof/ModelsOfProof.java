@@ -1,0 +1,100 @@
+package org.hito.assurance.proof;
+
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.hito.creation.dossier.FrozenDossiers;
+import org.hito.creation.dossier.Submission;
+import org.hito.dashboard.ValueWords;
+import org.hito.workflow.engine.DeployedSources;
+import org.hito.workflow.engine.ModelsUsed;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Forms, models and decision tables in the versions by which people worked. */
+@Component
+class ModelsOfProof {
+
+    private static final int SHOWN = 12;
+    private static final Home MODELS = Home.of(org.hito.audit.Stream.MODELS);
+
+    private final DeployedSources sources;
+    private final ModelsUsed used;
+    private final FrozenDossiers dossiers;
+    private final ValueWords words;
+    private final MessageSource messages;
+
+    ModelsOfProof(
+            DeployedSources sources,
+            ModelsUsed used,
+            FrozenDossiers dossiers,
+            ValueWords words,
+            MessageSource messages) {
+        this.sources = sources;
+        this.used = used;
+        this.dossiers = dossiers;
+        this.words = words;
+        this.messages = messages;
+    }
+
+    /** Those by which people worked, by key and version. */
+    SortedSet<String> used(Scope scope, FoundSeals seals) {
+        SortedSet<String> references = new TreeSet<>(seals.references);
+        // how a body was asked and how it voted; entries of ballots name no form
+        references.addAll(used.of(scope.rounds().stream()
+                .map(it -> it.item().id().toString())
+                .distinct()
+                .toList()));
+        references.addAll(
+                dossiers.forms(scope.dossiers().stream().map(Submission::id).toList()));
+        return references;
+    }
+
+    List<Paper> of(SortedSet<String> references, FoundSeals seals) {
+        return Stream.concat(
+                        references.stream()
+                                .flatMap(it ->
+                                        sources
+                                                .of(it)
+                                                .map(source -> paper(it, source.name(), seals.models.get(it)))
+                                                .stream()),
+                        seals.deployments.entrySet().stream().map(it -> whole(it.getKey(), it.getValue())))
+                .toList();
+    }
+
+    /** @param sealed null for one that changed before its own hash was entered; then that of its whole deployment tells */
+    private Paper paper(String reference, String file, @Nullable Place sealed) {
+        String ending = file.substring(file.lastIndexOf('.'));
+        return new Paper(
+                "models/" + reference.replace(':', '-') + ending,
+                "model",
+                () -> called(reference),
+                MODELS,
+                sealed == null ? Map.of() : Map.of("model", reference),
+                sealed,
+                () -> sources.of(reference).orElseThrow().content());
+    }
+
+    /** All that was deployed together is one file, since the trail has one hash for it; what is gone from the engine shows. */
+    private Paper whole(String sha256, Place sealed) {
+        return new Paper(
+                "models/" + sha256 + ".txt",
+                "models",
+                () -> sha256.substring(0, SHOWN) + "…",
+                MODELS,
+                Map.of("sha256", sha256),
+                sealed,
+                () -> sources.deployment(sha256).orElseGet(() -> new byte[0]));
+    }
+
+    private String called(String reference) {
+        return String.valueOf(messages.getMessage(
+                "portfolio.entry.version",
+                new Object[] {words.ofReference(reference), reference.substring(reference.lastIndexOf(':') + 1)},
+                LocaleContextHolder.getLocale()));
+    }
+}

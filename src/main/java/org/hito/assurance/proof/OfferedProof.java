@@ -1,0 +1,22 @@
+package org.hito.assurance.proof;
+
+import java.util.UUID;
+import org.hito.council.round.RoundList;
+import org.springframework.stereotype.Component;
+
+/** Whether the page of a round leads its reader to the proof, as {@code @offeredProof}. */
+@Component("offeredProof")
+public class OfferedProof {
+
+    private final RoundList rounds;
+    private final ScopeOfDecision decisions;
+
+    OfferedProof(RoundList rounds, ScopeOfDecision decisions) {
+        this.rounds = rounds;
+        this.decisions = decisions;
+    }
+
+    public boolean ofDecision(UUID round) {
+        return decisions.leave(rounds.get(round).item()).isGiven();
+    }
+}

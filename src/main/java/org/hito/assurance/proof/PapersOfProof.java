@@ -1,0 +1,247 @@
+package org.hito.assurance.proof;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.audit.HeldValue;
+import org.hito.council.minutes.CanonicalText;
+import org.hito.council.minutes.Minutes;
+import org.hito.council.minutes.MinutesList;
+import org.hito.council.minutes.MinutesPaper;
+import org.hito.council.minutes.MinutesText;
+import org.hito.creation.dossier.DossierPaper;
+import org.hito.creation.dossier.FrozenDossiers;
+import org.hito.creation.dossier.Submission;
+import org.hito.document.DocumentView;
+import org.hito.document.Documents;
+import org.hito.document.ReadDocument;
+import org.hito.initiative.Initiatives;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Dossiers, minutes and evidence files: what was sealed byte by byte, and beside it a copy that people read. */
+@Component
+class PapersOfProof {
+
+    private static final String MINUTES = "minutes";
+    static final String SEALED = "sealed";
+    private static final Pattern DOSSIER = Pattern.compile("/initiatives/[^/]+/dossier\\?.*");
+
+    private final Documents documents;
+    private final ReadDocument read;
+    private final DossierPaper dossierPaper;
+    private final MinutesPaper minutesPaper;
+    private final CanonicalText canonical;
+    private final Initiatives initiatives;
+    private final FrozenDossiers dossiers;
+    private final MinutesList minutesList;
+    private final GivenPapers given;
+    private final MessageSource messages;
+
+    PapersOfProof(
+            Documents documents,
+            ReadDocument read,
+            DossierPaper dossierPaper,
+            MinutesPaper minutesPaper,
+            CanonicalText canonical,
+            Initiatives initiatives,
+            FrozenDossiers dossiers,
+            MinutesList minutesList,
+            GivenPapers given,
+            MessageSource messages) {
+        this.documents = documents;
+        this.read = read;
+        this.dossierPaper = dossierPaper;
+        this.minutesPaper = minutesPaper;
+        this.canonical = canonical;
+        this.initiatives = initiatives;
+        this.dossiers = dossiers;
+        this.minutesList = minutesList;
+        this.given = given;
+        this.messages = messages;
+    }
+
+    /** @param records those of the minutes tell where their words are sealed */
+    List<Paper> of(Scope scope, FoundSeals seals, List<HeldValue> records) {
+        List<Paper> papers = new ArrayList<>();
+        scope.dossiers()
+                .forEach(it ->
+                        papers.addAll(dossier(it, seals.dossiers.get(it.item().toString()))));
+        scope.minutes().forEach(it -> papers.addAll(minutes(it, records)));
+        List<Paper> files = files(seals);
+        papers.addAll(given.of(seals.given, files));
+        papers.addAll(goneDossiers(scope, seals));
+        papers.addAll(files);
+        return papers;
+    }
+
+    /** Those that a council was asked with, and that nobody has any more. */
+    private List<Paper> goneDossiers(Scope scope, FoundSeals seals) {
+        Set<String> there =
+                scope.dossiers().stream().map(it -> it.item().toString()).collect(Collectors.toSet());
+        return seals.given.values().stream()
+                .flatMap(List::stream)
+                .filter(it ->
+                        it.address() != null && DOSSIER.matcher(it.address()).matches() && !there.contains(it.item()))
+                .map(it -> new Paper(
+                        "dossiers/" + it.item() + ".json",
+                        SEALED,
+                        it::name,
+                        Home.of(it.place().stream()),
+                        Map.of("item", it.item()),
+                        it.place(),
+                        null))
+                .toList();
+    }
+
+    private List<Paper> dossier(Submission dossier, @Nullable Place sealed) {
+        String path = "dossiers/" + dossier.initiative() + "/" + dossier.phase() + "-" + dossier.round();
+        Supplier<String> name = () -> say(
+                "creation.dossier.paper",
+                initiatives.get(dossier.initiative()).name(),
+                say("Phase." + dossier.phase()),
+                dossier.round());
+        Home home = Home.of(org.hito.audit.Stream.initiative(dossier.initiative()));
+        Map<String, String> of = Map.of("item", dossier.item().toString());
+        return List.of(
+                printed(path, home, name, "es", () -> print(dossier)),
+                printed(path, home, name, "en", () -> print(dossier)),
+                new Paper(
+                        path + ".json",
+                        SEALED,
+                        name,
+                        home,
+                        of,
+                        sealed,
+                        () -> bytes(dossiers.get(dossier.id()).content())));
+    }
+
+    private byte[] print(Submission dossier) {
+        return dossierPaper.print(initiatives.get(dossier.initiative()), dossiers.get(dossier.id()));
+    }
+
+    private List<Paper> minutes(ToldMinutes minutes, List<HeldValue> records) {
+        String path = "minutes/" + minutes.id();
+        Home home = Home.of(org.hito.audit.Stream.body(minutes.body()));
+        return Stream.of("es", "en")
+                .flatMap(language -> {
+                    Supplier<String> name = () -> {
+                        MinutesText text = whole(minutes).in(language);
+                        return text.title() + " · " + text.body();
+                    };
+                    Map<String, String> of = Map.of(MINUTES, minutes.id().toString());
+                    Place signed = sealed(minutes, language.equals("es") ? "paper" : "paperOfCopy", records);
+                    return Stream.of(
+                            new Paper(
+                                    path + "." + language + ".pdf",
+                                    MINUTES,
+                                    name,
+                                    home,
+                                    signed == null ? Map.of() : of,
+                                    signed,
+                                    () -> InLanguage.of(
+                                            Locale.forLanguageTag(language),
+                                            () -> minutesPaper.asItLies(whole(minutes), language))),
+                            new Paper(
+                                    path + "." + language + ".json",
+                                    SEALED,
+                                    name,
+                                    home,
+                                    of,
+                                    sealed(minutes, language.equals("es") ? "digest" : "digestOfCopy", records),
+                                    () -> bytes(canonical.write(whole(minutes).in(language)))));
+                })
+                .toList();
+    }
+
+    private Minutes whole(ToldMinutes minutes) {
+        return minutesList.find(minutes.id()).orElseThrow();
+    }
+
+    private static @Nullable Place sealed(ToldMinutes minutes, String field, List<HeldValue> records) {
+        return records.stream()
+                .filter(it -> it.kind().equals(MINUTES)
+                        && it.field().equals(field)
+                        && minutes.id().toString().equals(it.ids().get(MINUTES)))
+                .findFirst()
+                .map(it -> new Place(new org.hito.audit.Stream(it.stream()), it.seq(), it.at()))
+                .orElse(null);
+    }
+
+    private static Paper printed(
+            String path, Home home, Supplier<String> name, String language, Supplier<byte[]> content) {
+        return new Paper(
+                path + "." + language + ".pdf",
+                "dossier",
+                name,
+                home,
+                Map.of(),
+                null,
+                () -> InLanguage.of(Locale.forLanguageTag(language), content));
+    }
+
+    private List<Paper> files(FoundSeals seals) {
+        List<Paper> there = filesThere(seals);
+        Set<String> found = there.stream().map(it -> it.of().get("document")).collect(Collectors.toSet());
+        return Stream.concat(
+                        there.stream(),
+                        new TreeMap<>(seals.files)
+                                .entrySet().stream()
+                                        .filter(it -> !found.contains(it.getKey()))
+                                        .map(it -> new Paper(
+                                                "files/" + it.getKey(),
+                                                "file",
+                                                it::getKey,
+                                                Home.of(it.getValue().stream()),
+                                                Map.of("document", it.getKey()),
+                                                it.getValue(),
+                                                null)))
+                .toList();
+    }
+
+    private List<Paper> filesThere(FoundSeals seals) {
+        Map<UUID, List<String>> byInitiative = new TreeMap<>();
+        seals.files.forEach((id, place) -> place.stream().initiative().ifPresent(it -> byInitiative
+                .computeIfAbsent(it, initiative -> new ArrayList<>())
+                .add(id)));
+        return byInitiative.entrySet().stream()
+                .flatMap(it -> documents.views(it.getKey(), it.getValue()).stream())
+                .sorted(Comparator.comparing(DocumentView::uploadedAt).thenComparing(DocumentView::id))
+                .map(it -> file(it, seals))
+                .toList();
+    }
+
+    private Paper file(DocumentView document, FoundSeals seals) {
+        String id = document.id().toString();
+        String ending = document.name().replaceFirst("(?s).*(\\.[A-Za-z0-9]{1,5})$", "$1");
+        return new Paper(
+                "files/" + id + (ending.startsWith(".") && ending.length() <= 6 ? ending : ""),
+                "file",
+                document::name,
+                new Home(org.hito.audit.Stream.initiative(document.initiative()), seals.projects.get(id)),
+                Map.of("document", id),
+                seals.files.get(id),
+                seals.uses.getOrDefault(id, seals.files.get(id)),
+                out -> read.stored(document.id()).writeTo(out));
+    }
+
+    private String say(String key, Object... values) {
+        return String.valueOf(messages.getMessage(key, values, LocaleContextHolder.getLocale()));
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,200 @@
+package org.hito.assurance.proof;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.IntConsumer;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.hito.assurance.desk.DecisionSample;
+import org.hito.audit.Checkpoints;
+import org.hito.audit.Stream;
+import org.hito.council.decision.Decision;
+import org.hito.council.item.ItemTitles;
+import org.hito.council.rule.Outcome;
+import org.hito.platform.Actor;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.StateMoved;
+import org.hito.platform.web.Moments;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import org.thymeleaf.ITemplateEngine;
+import org.thymeleaf.context.Context;
+
+/**
+ * Writes a sample as a list and a folder for each decision, in which its proof lies unpacked: each can be read and checked by itself,
+ * and all of them at once. The same sample gives the same bytes, whoever takes it.
+ */
+@Component
+public class ProofOfSample {
+
+    private static final List<Locale> LANGUAGES = List.of(Locale.forLanguageTag("es"), Locale.ENGLISH);
+
+    /**
+     * @param index page to begin with, or null while it is voted on again and has no files
+     * @param spoiled whether its proof brings records that differ from their entries
+     */
+    public record Line(
+            String title,
+            @Nullable String initiative,
+            String day,
+            Outcome outcome,
+            UUID round,
+            @Nullable String index,
+            boolean spoiled) {}
+
+    private final DecisionSample sample;
+    private final Proofs proofs;
+    private final Checkpoints checkpoints;
+    private final CurrentActor actor;
+    private final ITemplateEngine templates;
+    private final ItemTitles titles;
+    private final MessageSource messages;
+    private final Moments moments;
+
+    ProofOfSample(
+            DecisionSample sample,
+            Proofs proofs,
+            Checkpoints checkpoints,
+            CurrentActor actor,
+            ITemplateEngine templates,
+            ItemTitles titles,
+            MessageSource messages,
+            Moments moments) {
+        this.sample = sample;
+        this.proofs = proofs;
+        this.checkpoints = checkpoints;
+        this.actor = actor;
+        this.templates = templates;
+        this.titles = titles;
+        this.messages = messages;
+        this.moments = moments;
+    }
+
+    /** Refuses whoever may not draw; the decisions are drawn as they are written, in the name of whoever asked. */
+    public Proofs.Proof of(DecisionSample.Asked asked) {
+        sample.mayDraw(asked);
+        Actor asking = actor.get();
+        return new Proofs.Proof(
+                messages.getMessage("proof.sample.title", new Object[] {asked.seed()}, LocaleContextHolder.getLocale()),
+                "hito-sample",
+                (out, percent) -> write(asked, asking, out, percent));
+    }
+
+    private void write(DecisionSample.Asked asked, Actor asking, OutputStream out, IntConsumer percent)
+            throws IOException {
+        DecisionSample.Drawn drawn = actor.as(asking, () -> sample.draw(asked));
+        ProofZip zip = new ProofZip(out);
+        zip.add("README.txt", Bundled.README.bytes());
+        zip.add("style.css", Bundled.STYLE.bytes());
+        zip.add("check.html", Bundled.PAGE.bytes());
+        // its key is the one that signs the list of files
+        for (long number : checkpoints.covering(Map.of(Stream.SYSTEM.name(), 1L))) {
+            zip.add(
+                    "checkpoints/" + checkpoints.numbered(number).hash() + ".json",
+                    checkpoints.numbered(number).content().getBytes(UTF_8));
+        }
+        List<@Nullable String> folders = new ArrayList<>();
+        Set<String> spoiled = new HashSet<>();
+        int all = drawn.decisions().size();
+        for (Decision it : drawn.decisions()) {
+            int before = folders.size();
+            String folder = "%03d".formatted(before + 1);
+            Optional<Proofs.Proof> proof = actor.as(asking, () -> ofDecision(it));
+            if (proof.isPresent()) {
+                if (!unpack(proof.get(), folder, zip, part -> percent.accept((100 * before + part) / all))) {
+                    spoiled.add(folder);
+                }
+            }
+            folders.add(proof.isPresent() ? folder : null);
+            percent.accept(100 * folders.size() / (all + 1));
+        }
+        for (Locale language : LANGUAGES) {
+            zip.add(ReadablePages.index(language), list(asked, drawn, folders, spoiled, language));
+        }
+        zip.end(Bundled.PROGRAM.bytes(), checkpoints::sign);
+    }
+
+    private Optional<Proofs.Proof> ofDecision(Decision decision) {
+        try {
+            return Optional.of(proofs.ofDecision(decision.id()));
+        } catch (StateMoved votedOnAgain) {
+            return Optional.empty();
+        }
+    }
+
+    /** Answers whether its format is all that its README tells: it begins with what was spoiled. */
+    private static boolean unpack(Proofs.Proof proof, String folder, ProofZip zip, IntConsumer percent)
+            throws IOException {
+        Path file = Files.createTempFile("hito-sample", ".zip");
+        boolean whole = true;
+        try {
+            try (OutputStream written = Files.newOutputStream(file)) {
+                proof.writeTo(written, percent);
+            }
+            try (InputStream written = Files.newInputStream(file);
+                    ZipInputStream files = new ZipInputStream(written, UTF_8)) {
+                for (ZipEntry it = files.getNextEntry(); it != null; it = files.getNextEntry()) {
+                    if (it.getName().equals("README.txt")) {
+                        byte[] format = files.readAllBytes();
+                        whole = Arrays.equals(format, Bundled.README.bytes());
+                        zip.add(folder + "/" + it.getName(), format);
+                    } else {
+                        zip.add(folder + "/" + it.getName(), files::transferTo);
+                    }
+                }
+            }
+        } finally {
+            Files.delete(file);
+        }
+        return whole;
+    }
+
+    private byte[] list(
+            DecisionSample.Asked asked,
+            DecisionSample.Drawn drawn,
+            List<@Nullable String> folders,
+            Set<String> spoiled,
+            Locale language) {
+        return InLanguage.of(language, () -> {
+            List<Line> lines = new ArrayList<>();
+            for (Decision it : drawn.decisions()) {
+                String folder = folders.get(lines.size());
+                lines.add(new Line(
+                        titles.say(it.title()),
+                        it.initiative() == null ? null : it.initiative().name(),
+                        moments.day(it.decidedAt()),
+                        it.outcome(),
+                        it.id(),
+                        folder == null ? null : folder + "/" + ReadablePages.index(language),
+                        folder != null && spoiled.contains(folder)));
+            }
+            Map<String, Object> values = new HashMap<>();
+            values.put("language", language.getLanguage());
+            values.put("seed", asked.seed());
+            values.put("among", drawn.among());
+            values.put("from", moments.day(asked.from()));
+            values.put("to", moments.day(asked.to()));
+            values.put("lines", lines);
+            return templates
+                    .process("proof/sample", new Context(language, values))
+                    .getBytes(UTF_8);
+        });
+    }
+}

@@ -1,0 +1,184 @@
+package org.hito.assurance.proof;
+
+import jakarta.annotation.PreDestroy;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.hito.admin.retention.DataErased;
+import org.hito.admin.retention.StandingErasures;
+import org.hito.platform.Sha256;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.event.TransactionalEventListener;
+
+/**
+ * Proofs that somebody has asked for on a page, which tells their hash before they are taken away. One is written at a time; each
+ * lies here for an hour, for the one who asked.
+ */
+@Component
+public class ProofShelf {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ProofShelf.class);
+    private static final Duration KEPT = Duration.ofHours(1);
+
+    public enum State {
+        MAKING,
+        MADE,
+        FAILED,
+        /** Data of a person were erased after it was begun. */
+        OUTDATED
+    }
+
+    /**
+     * @param name of what is proved
+     * @param since when it was begun
+     * @param percent how much of it is written
+     * @param size in bytes, and the hash (hex): of a proof that is made
+     * @param erased number of the last erasure that it knows
+     */
+    public record Kept(
+            String name,
+            Instant since,
+            State state,
+            int percent,
+            long size,
+            @Nullable String sha256,
+            @Nullable Path file,
+            long erased) {
+
+        static Kept making(String name, Instant since, int percent) {
+            return new Kept(name, since, State.MAKING, percent, 0, null, null, 0);
+        }
+
+        private Kept without(State reason) {
+            return new Kept(name, since, reason, 0, 0, null, null, 0);
+        }
+    }
+
+    /** @param about path of the page of what is proved */
+    private record Asked(UUID person, String about) {}
+
+    private final Map<Asked, Kept> shelf = new ConcurrentHashMap<>();
+    private final StandingErasures erasures;
+    private final Clock clock;
+    private final ExecutorService writer = Executors.newSingleThreadExecutor(work -> {
+        Thread thread = new Thread(work, "proofs");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    ProofShelf(StandingErasures erasures, Clock clock) {
+        this.erasures = erasures;
+        this.clock = clock;
+    }
+
+    public Optional<Kept> find(UUID person, String about) {
+        Asked asked = new Asked(person, about);
+        Kept kept = shelf.get(asked);
+        if (kept != null && kept.state == State.MADE) {
+            outdateIfErased(asked, kept);
+        }
+        return Optional.ofNullable(shelf.get(asked));
+    }
+
+    /** Again and again is once, as long as it is being written. */
+    public void make(UUID person, String about, Proofs.Proof proof) {
+        clear(clock.instant().minus(KEPT));
+        Asked asked = new Asked(person, about);
+        Kept before = shelf.get(asked);
+        if (before == null || before.state != State.MAKING) {
+            drop(asked);
+            shelf.put(asked, Kept.making(proof.name(), clock.instant(), 0));
+            writer.execute(() -> write(asked, proof));
+        }
+    }
+
+    /** Everybody's are taken away, whatever they prove: nobody looks inside for the person. */
+    @TransactionalEventListener
+    void outdate(DataErased erased) {
+        shelf.forEach((asked, kept) -> {
+            if (kept.state == State.MADE) {
+                outdate(asked, kept);
+            }
+        });
+    }
+
+    /** Another copy of the application may have erased something. */
+    private void outdateIfErased(Asked asked, Kept kept) {
+        if (erasures.last() != kept.erased) {
+            outdate(asked, kept);
+        }
+    }
+
+    private void outdate(Asked asked, Kept kept) {
+        if (shelf.replace(asked, kept, kept.without(State.OUTDATED))) {
+            delete(kept);
+        }
+    }
+
+    private void write(Asked asked, Proofs.Proof proof) {
+        Instant since = clock.instant();
+        try {
+            long erased = erasures.last();
+            Path file = Files.createTempFile("hito-proof", ".zip");
+            file.toFile().deleteOnExit();
+            try (OutputStream out = Files.newOutputStream(file);
+                    DigestOutputStream hashed = new DigestOutputStream(out, Sha256.digest())) {
+                proof.writeTo(hashed, percent -> shelf.put(asked, Kept.making(proof.name(), since, percent)));
+                String sha256 =
+                        HexFormat.of().formatHex(hashed.getMessageDigest().digest());
+                Kept made = new Kept(proof.name(), since, State.MADE, 100, Files.size(file), sha256, file, erased);
+                shelf.put(asked, made);
+                outdateIfErased(asked, made);
+            }
+        } catch (IOException | RuntimeException e) {
+            LOG.error("The proof of {} could not be written", asked.about, e);
+            shelf.put(asked, Kept.making(proof.name(), since, 0).without(State.FAILED));
+        }
+    }
+
+    private void clear(Instant before) {
+        List.copyOf(shelf.entrySet()).stream()
+                .filter(it -> it.getValue().state != State.MAKING
+                        && it.getValue().since.isBefore(before))
+                .forEach(it -> drop(it.getKey()));
+    }
+
+    private void drop(Asked asked) {
+        Kept kept = shelf.remove(asked);
+        if (kept != null) {
+            delete(kept);
+        }
+    }
+
+    private static void delete(Kept kept) {
+        if (kept.file != null) {
+            try {
+                Files.deleteIfExists(kept.file);
+            } catch (IOException stays) {
+                LOG.error("{} could not be deleted: delete it by hand", kept.file, stays);
+            }
+        }
+    }
+
+    @PreDestroy
+    void stop() {
+        writer.shutdownNow();
+        List.copyOf(shelf.keySet()).forEach(this::drop);
+    }
+}

@@ -1,0 +1,210 @@
+package org.hito.assurance.proof;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.hito.audit.Difference;
+import org.hito.audit.HashedEntries;
+import org.hito.audit.HistoryEntry;
+import org.hito.audit.Stream;
+import org.hito.council.item.ItemTitles;
+import org.hito.dashboard.DifferenceWords;
+import org.hito.dashboard.InitiativeHistory;
+import org.hito.dashboard.InitiativeHistory.Told;
+import org.hito.dashboard.TrailNames;
+import org.hito.platform.web.Moments;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.web.util.HtmlUtils;
+import org.thymeleaf.ITemplateEngine;
+import org.thymeleaf.context.Context;
+
+/** What people read of a proof in a browser, from their own disk: no script, nothing from elsewhere. */
+@Component
+class ReadablePages {
+
+    private static final int AT_A_TIME = 500;
+
+    /** @param entry address of the entry that says otherwise, or null where there is none */
+    public record Spoiled(DifferenceWords.Line it, @Nullable String entry) {}
+
+    /** @param since when its first entry was written */
+    public record Chapter(String path, String name, String since) {}
+
+    private final ITemplateEngine templates;
+    private final MessageSource messages;
+    private final Moments moments;
+    private final ItemTitles titles;
+    private final VotesInWords votes;
+    private final DecisionsOfProof decisions;
+    private final ListedPapers papers;
+    private final TrailNames names;
+    private final DifferenceWords differences;
+    private final HashedEntries entries;
+    private final InitiativeHistory history;
+    private final TransactionTemplate transaction;
+
+    ReadablePages(
+            ITemplateEngine templates,
+            MessageSource messages,
+            Moments moments,
+            ItemTitles titles,
+            VotesInWords votes,
+            DecisionsOfProof decisions,
+            ListedPapers papers,
+            TrailNames names,
+            DifferenceWords differences,
+            HashedEntries entries,
+            InitiativeHistory history,
+            TransactionTemplate transaction) {
+        this.templates = templates;
+        this.messages = messages;
+        this.moments = moments;
+        this.titles = titles;
+        this.votes = votes;
+        this.decisions = decisions;
+        this.papers = papers;
+        this.names = names;
+        this.differences = differences;
+        this.entries = entries;
+        this.history = history;
+        this.transaction = transaction;
+    }
+
+    static String index(Locale language) {
+        return "index" + ending(language);
+    }
+
+    static String history(Stream stream, Locale language) {
+        return "history/" + stream.name().replace(':', '-') + ending(language);
+    }
+
+    static String ending(Locale language) {
+        return language.getLanguage().equals("es") ? ".html" : ".en.html";
+    }
+
+    /** The format, which says first of all when something here is not as it was recorded. */
+    byte[] format(List<Difference> spoiled, List<Locale> languages) {
+        String format = new String(Bundled.README.bytes(), UTF_8);
+        return spoiled.isEmpty()
+                ? Bundled.README.bytes()
+                : languages.stream()
+                        .map(it -> messages.getMessage("proof.format.spoiled", null, it))
+                        .collect(Collectors.joining("\n", "", "\n\n\n" + format))
+                        .getBytes(UTF_8);
+    }
+
+    private List<Spoiled> told(List<Difference> spoiled, Locale language) {
+        return spoiled.isEmpty()
+                ? List.of()
+                : differences.lines(spoiled).stream()
+                        .map(it -> new Spoiled(
+                                it,
+                                it.of().seq() == 0
+                                        ? null
+                                        : history(new Stream(it.of().stream()), language) + "#"
+                                                + it.of().seq()))
+                        .toList();
+    }
+
+    /**
+     * @param spoiled what differs from its entry
+     * @param checkpoint hash of the last one that covers it
+     */
+    byte[] index(Contents contents, List<Difference> spoiled, String checkpoint, Locale language) {
+        return InLanguage.of(language, () -> {
+            Scope scope = contents.scope();
+            Map<String, Object> values = new HashMap<>();
+            values.put("language", language.getLanguage());
+            values.put("name", titles.say(scope.name()));
+            values.put("spoiled", told(spoiled, language));
+            values.put("votes", votes.of(scope.rounds(), scope.ballots(), contents.papers()));
+            values.put("papers", papers.of(contents.papers(), language));
+            values.put("bodies", decisions.list(scope, language));
+            values.put(
+                    "chapters",
+                    scope.streams().keySet().stream()
+                            .filter(it -> contents.entries().last(it) > 0)
+                            .map(it -> new Chapter(
+                                    history(it, language),
+                                    names.ofStream(it.name()),
+                                    moments.moment(Objects.requireNonNull(
+                                            contents.since().get(it)))))
+                            .toList());
+            values.put("checkpoint", checkpoint);
+            return templates
+                    .process("proof/index", new Context(language, values))
+                    .getBytes(UTF_8);
+        });
+    }
+
+    /** Entry after entry in sentences, some at a time so that the length of a stream does not matter. */
+    void history(Stream stream, Contents contents, Locale language, OutputStream page) {
+        InLanguage.of(language, () -> {
+            String name = escaped(names.ofStream(stream.name()));
+            write(
+                    page,
+                    """
+                    <!DOCTYPE html>
+                    <html lang="%s"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">
+                    <title>%s</title><link rel="stylesheet" href="../style.css"></head>
+                    <body><main><p><a href="../%s">%s</a></p><h1>%s</h1><ol class="entries">
+                    """
+                            .formatted(
+                                    language.getLanguage(),
+                                    name,
+                                    index(language),
+                                    messages.getMessage("proof.index.back", null, language),
+                                    name));
+            List<HistoryEntry> some = new ArrayList<>();
+            transaction.executeWithoutResult(
+                    status -> entries.each(stream, contents.entries().last(stream), it -> {
+                        if (contents.entries().has(stream, it.entry().seq())) {
+                            some.add(it.entry());
+                        }
+                        if (some.size() == AT_A_TIME) {
+                            tell(some, page);
+                        }
+                    }));
+            tell(some, page);
+            write(page, "</ol></main></body></html>\n");
+            return page;
+        });
+    }
+
+    private void tell(List<HistoryEntry> some, OutputStream page) {
+        for (Told told : history.told(some)) {
+            write(
+                    page,
+                    "<li id=\"%1$d\" value=\"%1$d\"><span>%2$s</span> %3$s</li>\n"
+                            .formatted(
+                                    told.entry().seq(),
+                                    moments.moment(told.entry().at()),
+                                    escaped(told.sentence())));
+        }
+        some.clear();
+    }
+
+    private static String escaped(String text) {
+        return HtmlUtils.htmlEscape(text, UTF_8.name());
+    }
+
+    private static void write(OutputStream page, String text) {
+        try {
+            page.write(text.getBytes(UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package org.hito.assurance.proof;
+
+import java.util.Comparator;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.hito.audit.History;
+import org.hito.audit.HistoryEntry;
+import org.hito.audit.Stream;
+import org.hito.council.minutes.MinutesList;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundList;
+import org.hito.council.round.RoundStatus;
+import org.hito.creation.dossier.FrozenDossiers;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.platform.CommunityProfile;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/** The whole community, for auditors. Whatever was put to a vote has a page of its own, since one for all could not hold their votes. */
+@Component
+class ScopeOfEverything {
+
+    static final String FILE = "hito";
+
+    private final History history;
+    private final FrozenDossiers dossiers;
+    private final MinutesList minutes;
+    private final RoundList rounds;
+    private final ToldDecisions decisions;
+    private final People people;
+    private final CommunityProfile community;
+
+    ScopeOfEverything(
+            History history,
+            FrozenDossiers dossiers,
+            MinutesList minutes,
+            RoundList rounds,
+            ToldDecisions decisions,
+            People people,
+            CommunityProfile community) {
+        this.history = history;
+        this.dossiers = dossiers;
+        this.minutes = minutes;
+        this.rounds = rounds;
+        this.decisions = decisions;
+        this.people = people;
+        this.community = community;
+    }
+
+    /** Refuses whoever may not have it; nothing is gathered for that. */
+    String name() {
+        if (!people.current().has(Role.AUDITOR)) {
+            throw new NotAllowed("problem.auditor-only");
+        }
+        return community.name();
+    }
+
+    @Transactional(readOnly = true)
+    Scope all() {
+        String name = name();
+        SortedMap<Stream, Predicate<HistoryEntry>> streams = new TreeMap<>(Comparator.comparing(Stream::name));
+        PageOf.all(after -> history.streams(after, PageLimit.MAX))
+                .forEach(it -> streams.put(new Stream(it.stream()), entry -> entry.data() != null));
+        return new Scope(
+                name,
+                FILE,
+                streams,
+                kind -> true,
+                it -> true,
+                file -> true,
+                // few are open at a time
+                PageOf.all(after ->
+                                rounds.page(new RoundList.Filter(null, null, RoundStatus.OPEN), after, PageLimit.MAX))
+                        .sorted(Comparator.comparing(Round::openedAt).thenComparing(Round::id))
+                        .toList(),
+                round -> !round.secret(),
+                decisions.all(),
+                dossiers.submissions(streams.keySet().stream()
+                        .flatMap(it -> it.initiative().stream())
+                        .toList()),
+                PageOf.all(after -> minutes.page(new MinutesList.Filter(null, null, null), after, PageLimit.MAX))
+                        .map(ToldMinutes::of)
+                        .toList());
+    }
+}

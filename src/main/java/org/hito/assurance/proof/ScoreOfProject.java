@@ -1,0 +1,43 @@
+package org.hito.assurance.proof;
+
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.audit.History;
+import org.hito.audit.HistoryEntry;
+import org.hito.audit.HistoryQuery;
+import org.hito.audit.Stream;
+import org.hito.council.item.Item;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.springframework.stereotype.Component;
+
+/** The score with which a project came before a body: its entry names the decision table that gave it. */
+@Component
+class ScoreOfProject {
+
+    private final History history;
+
+    ScoreOfProject(History history) {
+        this.history = history;
+    }
+
+    /** The last one before the body was asked; none where the item is about no project. */
+    Optional<HistoryEntry> of(Item item) {
+        UUID initiative = item.initiative();
+        UUID project = item.project();
+        if (initiative == null || project == null) {
+            return Optional.empty();
+        }
+        Stream stream = Stream.initiative(initiative);
+        HistoryQuery scores = new HistoryQuery(stream, null, "project.gate-assessed", null, null, true);
+        return history.find(stream, "council.item-submitted", "item", item.id().toString())
+                .flatMap(asked -> PageOf.all(after -> history.page(scores, after, PageLimit.MAX))
+                        .filter(it -> it.seq() < asked.seq() && isOf(it, project))
+                        .findFirst());
+    }
+
+    private static boolean isOf(HistoryEntry entry, UUID project) {
+        return entry.data() != null
+                && project.toString().equals(String.valueOf(entry.data().get("project")));
+    }
+}

@@ -1,0 +1,260 @@
+package org.hito.assurance.proof;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.council.condition.ConditionList;
+import org.hito.council.condition.FollowedCondition;
+import org.hito.council.item.FrozenText;
+import org.hito.council.item.ItemTitles;
+import org.hito.council.round.Ballot;
+import org.hito.council.round.Ballot.Way;
+import org.hito.council.round.PhonedVotes;
+import org.hito.council.round.PhonedVotes.PhonedVote;
+import org.hito.council.round.RecusalClaim;
+import org.hito.council.round.RecusalKind;
+import org.hito.council.round.RollSeat;
+import org.hito.council.round.Round;
+import org.hito.council.rule.Reason;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.platform.web.Moments;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** A round as a reader of a proof finds it: what came of it or is still possible, and who voted what. */
+@Component
+class VotesInWords {
+
+    /**
+     * @param asked the text that was put to the body, line by line
+     * @param open whether it still takes votes
+     * @param day when it ended, or until when it is open
+     * @param reasons why it came out as it did
+     * @param seats in the order of the roll
+     * @param conditions under which it was approved, as they stand
+     * @param rule by which it was counted, sentence by sentence
+     */
+    public record Vote(
+            String title,
+            List<String> asked,
+            boolean open,
+            String day,
+            String outcome,
+            List<String> reasons,
+            List<Seat> seats,
+            List<Condition> conditions,
+            List<String> rule,
+            int ruleVersion) {}
+
+    /**
+     * @param due until when it is or was to be met
+     * @param settled when it came to its end, or null
+     */
+    public record Condition(
+            String text, String state, String due, @Nullable String settled, @Nullable Evidence evidence) {}
+
+    /** @param files those that lie in the proof */
+    public record Evidence(String text, String by, String at, List<File> files) {}
+
+    public record File(String name, String path) {}
+
+    /**
+     * @param substitute that somebody else voted for the holder, and who, or null
+     * @param said what it voted, or that it did not
+     * @param conditions that it asks for, each with its day
+     * @param way how the vote was given where nobody cast it on a device: by hand, by phone or by silence; how a recusal came about
+     *     that nobody declared; else null
+     * @param grounds of the vote or of the recusal; those of whoever upheld a claim stand beside it
+     * @param claims that others made for its recusal
+     */
+    public record Seat(
+            String institution,
+            @Nullable String holder,
+            @Nullable String substitute,
+            String said,
+            @Nullable String way,
+            @Nullable String grounds,
+            List<String> conditions,
+            List<Claim> claims) {}
+
+    /**
+     * @param by who asked for the recusal
+     * @param ruled by whom and how, or that nobody did
+     * @param reasons of the ruling, or null
+     */
+    public record Claim(String by, String grounds, String ruled, @Nullable String reasons) {}
+
+    private final ItemTitles titles;
+    private final ConditionList conditions;
+    private final PhonedVotes phoned;
+    private final People people;
+    private final MessageSource messages;
+    private final Moments moments;
+
+    VotesInWords(
+            ItemTitles titles,
+            ConditionList conditions,
+            PhonedVotes phoned,
+            People people,
+            MessageSource messages,
+            Moments moments) {
+        this.titles = titles;
+        this.conditions = conditions;
+        this.phoned = phoned;
+        this.people = people;
+        this.messages = messages;
+        this.moments = moments;
+    }
+
+    /**
+     * @param read those whose ballots the one who asked reads; of others it is told who has voted
+     * @param papers in which the files are that were shown
+     */
+    List<Vote> of(List<Round> rounds, Predicate<Round> read, List<Paper> papers) {
+        Map<UUID, List<FollowedCondition>> set = conditions
+                .ofRounds(rounds.stream().map(Round::id).toList())
+                .stream()
+                .collect(Collectors.groupingBy(FollowedCondition::round));
+        return rounds.stream()
+                .map(it -> of(
+                        it,
+                        titles.sayAll(FrozenText.lines(it.text())),
+                        set.getOrDefault(it.id(), List.of()).stream()
+                                .map(condition -> condition(condition, papers))
+                                .toList(),
+                        read.test(it)))
+                .toList();
+    }
+
+    private Condition condition(FollowedCondition condition, List<Paper> papers) {
+        FollowedCondition.Settled settled = condition.settled();
+        FollowedCondition.Evidence shown = condition.evidence();
+        return new Condition(
+                condition.text(),
+                say("status." + condition.status()),
+                moments.day(condition.due()),
+                settled == null ? null : moments.moment(settled.at()),
+                shown == null
+                        ? null
+                        : new Evidence(
+                                shown.text(),
+                                name(shown.by()),
+                                moments.moment(shown.at()),
+                                papers.stream()
+                                        .filter(it -> shown.documents()
+                                                .contains(it.of().getOrDefault("document", "")))
+                                        .map(it -> new File(it.name().get(), it.path()))
+                                        .toList()));
+    }
+
+    private Vote of(Round round, List<String> asked, List<Condition> conditions, boolean read) {
+        Map<UUID, PersonView> sitting = people.all(round.roll().stream()
+                .flatMap(it -> Stream.of(it.holder(), it.substitute()))
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet()));
+        Map<UUID, String> byPhone = byPhone(round);
+        Round.End end = round.end();
+        List<String> chosen = round.chosen();
+        String outcome = chosen != null && !chosen.isEmpty()
+                ? String.join("; ", chosen)
+                : say("status." + (end.outcome() == null ? end.status().called(end.by()) : end.outcome()));
+        return new Vote(
+                titles.say(round.item().title()),
+                asked,
+                round.open(),
+                moments.moment(round.open() ? round.deadline() : end.at() == null ? round.openedAt() : end.at()),
+                outcome,
+                sentences(round.sentences()),
+                round.roll().stream()
+                        .map(it -> seat(round, it, read, sitting, byPhone.get(it.seat())))
+                        .toList(),
+                conditions,
+                sentences(round.ruleInWords()),
+                round.ruleVersion());
+    }
+
+    private List<String> sentences(List<Reason> reasons) {
+        Locale language = LocaleContextHolder.getLocale();
+        return reasons.stream().map(it -> it.in(messages, language)).toList();
+    }
+
+    /** By seat, who wrote the vote down and when. */
+    private Map<UUID, String> byPhone(Round round) {
+        return phoned.counted(round).stream()
+                .collect(Collectors.toMap(
+                        PhonedVote::seat,
+                        it -> say("council.phone.by", name(it.writtenBy()), moments.moment(it.at()))));
+    }
+
+    private Seat seat(
+            Round round, RollSeat seat, boolean read, Map<UUID, PersonView> sitting, @Nullable String byPhone) {
+        PersonView holder = seat.holder() == null ? null : sitting.get(seat.holder());
+        PersonView substitute = seat.votedBySubstitute() ? sitting.get(seat.substitute()) : null;
+        Ballot ballot = read ? seat.counted() : null;
+        RollSeat.Recusal recusal = seat.recusal();
+        return new Seat(
+                seat.institution(),
+                holder == null ? null : holder.displayName(),
+                substitute == null ? null : say("council.round.voted-by", substitute.displayName()),
+                ballot == null ? say(silent(seat)) : said(round, ballot),
+                recusal != null ? way(recusal) : ballot == null || byPhone != null ? byPhone : way(ballot),
+                recusal != null && read
+                        ? recusal.kind() == RecusalKind.CLAIMED ? null : recusal.grounds()
+                        : ballot == null ? null : ballot.grounds(),
+                ballot == null
+                        ? List.of()
+                        : ballot.conditions().stream()
+                                .map(it -> say("proof.index.condition", it.text(), moments.day(it.due())))
+                                .toList(),
+                seat.claims().stream().map(this::claim).toList());
+    }
+
+    private Claim claim(RecusalClaim claim) {
+        RecusalClaim.Ruling ruling = claim.ruling();
+        return new Claim(
+                say("council.claim.by", name(claim.claimedBy())),
+                claim.grounds(),
+                ruling == null
+                        ? say("council.claim.pending")
+                        : say("council.claim.ruled." + (ruling.upheld() ? "upheld" : "dismissed"), name(ruling.by())),
+                ruling == null ? null : ruling.reasons());
+    }
+
+    private @Nullable String way(Ballot ballot) {
+        return ballot.way() == Way.HAND
+                ? say("council.round.by-hand")
+                : ballot.way() == Way.SILENCE ? say("council.round.by-silence") : null;
+    }
+
+    private @Nullable String way(RollSeat.Recusal recusal) {
+        return recusal.kind() == RecusalKind.DECLARED ? null : say("RecusalKind." + recusal.kind());
+    }
+
+    private String name(UUID person) {
+        PersonView view = people.all(Set.of(person)).get(person);
+        return view == null ? "" : view.displayName();
+    }
+
+    private String said(Round round, Ballot ballot) {
+        return round.item().choice() == null
+                ? say("Vote." + ballot.vote())
+                : String.join("; ", round.item().choice().names(ballot.chosen()));
+    }
+
+    private static String silent(RollSeat seat) {
+        return seat.recused() ? "status.RECUSED" : seat.voted() ? "council.round.has-voted" : "status.NOT_CAST";
+    }
+
+    private String say(String key, Object... said) {
+        return String.valueOf(messages.getMessage(key, said, key, LocaleContextHolder.getLocale()));
+    }
+}

@@ -1,0 +1,167 @@
+package org.hito.assurance.proof;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntConsumer;
+import org.hito.audit.Checkpoints;
+import org.hito.audit.Difference;
+import org.hito.audit.HashedEntries;
+import org.hito.audit.HashedEntries.Hashed;
+import org.hito.audit.HeldValue;
+import org.hito.audit.SeenCheckpoint;
+import org.hito.audit.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Writes a proof, file by file. What the format is, {@code proof/README.txt} says, which lies in each. */
+@Component
+class WriteProof {
+
+    private static final List<Locale> LANGUAGES = List.of(Locale.forLanguageTag("es"), Locale.ENGLISH);
+
+    private final Checkpoints checkpoints;
+    private final HashedEntries entries;
+    private final ReadablePages pages;
+    private final DecisionsOfProof decisions;
+    private final TransactionTemplate transaction;
+    private final JsonMapper json;
+
+    WriteProof(
+            Checkpoints checkpoints,
+            HashedEntries entries,
+            ReadablePages pages,
+            DecisionsOfProof decisions,
+            TransactionTemplate transaction,
+            JsonMapper json) {
+        this.checkpoints = checkpoints;
+        this.entries = entries;
+        this.pages = pages;
+        this.decisions = decisions;
+        this.transaction = transaction;
+        this.json = json;
+    }
+
+    /** @param percent hears how much is written */
+    void to(OutputStream out, Contents contents, IntConsumer percent) throws IOException {
+        List<Long> covering = checkpoints.covering(contents.needed());
+        ProofZip zip = new ProofZip(out);
+        zip.add("style.css", Bundled.STYLE.bytes());
+        zip.add("check.html", Bundled.PAGE.bytes());
+        AddedCheckpoints signed = new AddedCheckpoints(zip, contents.scope());
+        String newest = "";
+        for (long number : covering) {
+            newest = signed.add(checkpoints.numbered(number));
+        }
+        others(contents, signed);
+        decisions.write(contents, LANGUAGES, zip);
+        for (Stream stream : contents.scope().streams().keySet()) {
+            long last = Math.max(signed.last(stream), contents.needed().getOrDefault(stream.name(), 0L));
+            if (last > 0) {
+                String name = stream.name().replace(':', '-');
+                zip.add("entries/" + name + ".jsonl", lines -> entries(stream, last, contents, lines));
+                for (Locale language : LANGUAGES) {
+                    zip.add(
+                            ReadablePages.history(stream, language),
+                            page -> pages.history(stream, contents, language, page));
+                }
+            }
+        }
+        int written = 0;
+        for (Paper paper : contents.papers()) {
+            ProofZip.Content content = paper.content();
+            if (content != null) {
+                zip.add(paper.path(), content);
+            }
+            percent.accept(100 * ++written / (contents.papers().size() + 1));
+        }
+        zip.add("records.jsonl", lines -> records(contents, lines));
+        List<Difference> spoiled = SpoiledRecords.of(contents, zip);
+        zip.add("README.txt", pages.format(spoiled, LANGUAGES));
+        for (Locale language : LANGUAGES) {
+            zip.add(ReadablePages.index(language), pages.index(contents, spoiled, newest, language));
+        }
+        zip.end(Bundled.PROGRAM.bytes(), checkpoints::sign);
+    }
+
+    /** Beside those that cover all of it: the last ones of other copies of the application, and those that its minutes print. */
+    private void others(Contents contents, AddedCheckpoints signed) throws IOException {
+        for (SeenCheckpoint it : checkpoints.ofOthers()) {
+            signed.add(it);
+        }
+        for (ToldMinutes it : contents.scope().minutes()) {
+            String[] printed = String.valueOf(it.checkpoint()).split(" · ");
+            if (printed.length == 3) {
+                Optional<SeenCheckpoint> found = checkpoints.find(Long.parseLong(printed[0]), printed[2]);
+                if (found.isPresent()) {
+                    signed.add(found.get());
+                }
+            }
+        }
+    }
+
+    private void entries(Stream stream, long last, Contents contents, OutputStream lines) {
+        transaction.executeWithoutResult(status -> entries.each(
+                stream,
+                last,
+                it -> write(
+                        lines,
+                        line(it, contents.entries().has(stream, it.entry().seq())))));
+    }
+
+    private static String line(Hashed entry, boolean whole) {
+        return whole
+                ? "{\"leaf\":%s,\"salt\":\"%s\",\"data\":%s}".formatted(entry.leaf(), entry.salt(), entry.data())
+                : "{\"leaf\":" + entry.leaf() + "}";
+    }
+
+    private void records(Contents contents, OutputStream lines) {
+        // the value as the entry spells it, so that both are compared letter by letter
+        contents.records()
+                .forEach(it -> write(
+                        lines, json.writeValueAsString(line(it)).replaceFirst("}$", ",\"value\":") + it.value() + "}"));
+        contents.papers().stream()
+                .filter(it -> !it.of().isEmpty())
+                .forEach(it -> write(lines, json.writeValueAsString(line(it))));
+    }
+
+    private Map<String, @Nullable Object> line(HeldValue value) {
+        return line(value.kind(), value.ids(), new Place(new Stream(value.stream()), value.seq(), value.at()));
+    }
+
+    private static Map<String, @Nullable Object> line(Paper paper) {
+        Map<String, @Nullable Object> line = line(paper.kind(), paper.of(), paper.sealed());
+        line.put("file", paper.path());
+        return line;
+    }
+
+    private static Map<String, @Nullable Object> line(String kind, Map<String, String> of, @Nullable Place place) {
+        Map<String, @Nullable Object> line = new LinkedHashMap<>();
+        line.put("record", kind);
+        line.put("of", of);
+        line.put("stream", place == null ? "" : place.stream().name());
+        line.put("entry", place == null ? 0 : place.entry());
+        line.put("at", place == null ? "" : place.at());
+        return line;
+    }
+
+    private static void write(OutputStream lines, String line) {
+        try {
+            lines.write(bytes(line + "\n"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * Hands out what an auditor needs to check a decision, an initiative or everything without this server: the records, their entries,
+ * the signed checkpoints, and a program that compares them. It only reads, may use whatever it proves, and nobody depends on it.
+ */
+@NamedInterface("proof")
+@NullMarked
+package org.hito.assurance.proof;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.NamedInterface;

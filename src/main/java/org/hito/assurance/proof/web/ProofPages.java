@@ -1,0 +1,81 @@
+package org.hito.assurance.proof.web;
+
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import org.hito.assurance.proof.Proofs;
+import org.hito.assurance.proof.Proofs.Proof;
+import org.hito.assurance.proof.web.OfferProof.Paths;
+import org.hito.platform.Ids;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+
+/** Offers the proof of a decision, of an initiative and of everything. */
+@Controller
+class ProofPages {
+
+    private static final Paths EVERYTHING = Paths.below("/audit");
+
+    private final Proofs proofs;
+    private final OfferProof offer;
+
+    ProofPages(Proofs proofs, OfferProof offer) {
+        this.proofs = proofs;
+        this.offer = offer;
+    }
+
+    @GetMapping("/rounds/{id}/proof")
+    String ofDecision(@PathVariable String id, Model model) {
+        return offer.page(Paths.below("/rounds/" + id), decision(id), model);
+    }
+
+    @PostMapping("/rounds/{id}/proof")
+    String makeOfDecision(@PathVariable String id) {
+        return offer.make(Paths.below("/rounds/" + id), decision(id));
+    }
+
+    @GetMapping("/rounds/{id}/proof.zip")
+    void takeOfDecision(@PathVariable String id, HttpServletResponse response) throws IOException {
+        offer.take(Paths.below("/rounds/" + id), decision(id), response);
+    }
+
+    @GetMapping("/initiatives/{id}/proof")
+    String ofInitiative(@PathVariable String id, Model model) {
+        return offer.page(Paths.below("/initiatives/" + id), initiative(id), model);
+    }
+
+    @PostMapping("/initiatives/{id}/proof")
+    String makeOfInitiative(@PathVariable String id) {
+        return offer.make(Paths.below("/initiatives/" + id), initiative(id));
+    }
+
+    @GetMapping("/initiatives/{id}/proof.zip")
+    void takeOfInitiative(@PathVariable String id, HttpServletResponse response) throws IOException {
+        offer.take(Paths.below("/initiatives/" + id), initiative(id), response);
+    }
+
+    @GetMapping("/audit/proof")
+    String ofEverything(Model model) {
+        return offer.page(EVERYTHING, proofs.ofEverything(), model);
+    }
+
+    @PostMapping("/audit/proof")
+    String makeOfEverything() {
+        return offer.make(EVERYTHING, proofs.ofEverything());
+    }
+
+    @GetMapping("/audit/proof.zip")
+    void takeOfEverything(HttpServletResponse response) throws IOException {
+        offer.take(EVERYTHING, proofs.ofEverything(), response);
+    }
+
+    private Proof decision(String id) {
+        return proofs.ofDecision(Ids.of(id, "problem.round-not-found"));
+    }
+
+    private Proof initiative(String id) {
+        return proofs.ofInitiative(Ids.ofInitiative(id));
+    }
+}

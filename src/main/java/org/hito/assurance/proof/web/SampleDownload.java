@@ -1,0 +1,48 @@
+package org.hito.assurance.proof.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.time.LocalDate;
+import org.hito.assurance.desk.AskedSample;
+import org.hito.assurance.proof.ProofOfSample;
+import org.hito.platform.CommunityCalendar;
+import org.jspecify.annotations.Nullable;
+import org.springframework.format.annotation.DateTimeFormat;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** A sample with its files, for auditors who read pages and for programs. */
+@RestController
+class SampleDownload {
+
+    private static final String ZIP = "application/zip";
+
+    private final ProofOfSample sample;
+    private final OfferProof offer;
+    private final CommunityCalendar calendar;
+
+    SampleDownload(ProofOfSample sample, OfferProof offer, CommunityCalendar calendar) {
+        this.sample = sample;
+        this.offer = offer;
+        this.calendar = calendar;
+    }
+
+    @GetMapping(
+            path = {"/api/audit/sample.zip", "/audit/sample.zip"},
+            produces = ZIP)
+    @Operation(
+            operationId = "auditSampleFiles",
+            summary = "The same decisions as one file, each with its votes and papers as its proof has them")
+    void taken(
+            @RequestParam String seed,
+            @RequestParam(required = false) @Nullable Integer size,
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate to,
+            HttpServletResponse response)
+            throws IOException {
+        var asked = new AskedSample(seed, size, from, to).asked(calendar);
+        offer.take(PathsOfSample.of(asked), sample.of(asked), response);
+    }
+}

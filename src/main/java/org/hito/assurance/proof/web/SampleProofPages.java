@@ -1,0 +1,38 @@
+package org.hito.assurance.proof.web;
+
+import org.hito.assurance.desk.AskedSample;
+import org.hito.assurance.desk.DecisionSample;
+import org.hito.assurance.proof.ProofOfSample;
+import org.hito.platform.CommunityCalendar;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** Offers a sample of decisions with their files, as other proofs are offered. */
+@Controller
+class SampleProofPages {
+
+    private final ProofOfSample sample;
+    private final OfferProof offer;
+    private final CommunityCalendar calendar;
+
+    SampleProofPages(ProofOfSample sample, OfferProof offer, CommunityCalendar calendar) {
+        this.sample = sample;
+        this.offer = offer;
+        this.calendar = calendar;
+    }
+
+    @GetMapping("/audit/sample/proof")
+    String ofSample(@RequestParam String seed, AskedSample named, Model model) {
+        DecisionSample.Asked asked = named.asked(calendar);
+        return offer.page(PathsOfSample.of(asked), sample.of(asked), model);
+    }
+
+    @PostMapping("/audit/sample/proof")
+    String makeOfSample(@RequestParam String seed, AskedSample named) {
+        DecisionSample.Asked asked = named.asked(calendar);
+        return offer.make(PathsOfSample.of(asked), sample.of(asked));
+    }
+}

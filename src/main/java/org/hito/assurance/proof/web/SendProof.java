@@ -1,0 +1,50 @@
+package org.hito.assurance.proof.web;
+
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.hito.assurance.proof.Proofs.Proof;
+import org.hito.dashboard.ReadingTrail;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Sends a proof as a file; that somebody took it is on record. */
+@Component
+class SendProof {
+
+    private final ReadingTrail reading;
+
+    SendProof(ReadingTrail reading) {
+        this.reading = reading;
+    }
+
+    /**
+     * @param about path of what is proved
+     * @param made where it lies already, or null: then it is written first, for one that fails on its way would look whole to many programs
+     */
+    void to(HttpServletResponse response, String about, Proof proof, @Nullable Path made) throws IOException {
+        reading.exported(about, "zip");
+        if (made != null) {
+            send(response, proof, made);
+            return;
+        }
+        Path written = Files.createTempFile("hito-proof", ".zip");
+        try {
+            try (OutputStream out = Files.newOutputStream(written)) {
+                proof.writeTo(out, percent -> {});
+            }
+            send(response, proof, written);
+        } finally {
+            Files.delete(written);
+        }
+    }
+
+    private static void send(HttpServletResponse response, Proof proof, Path file) throws IOException {
+        response.setContentType("application/zip");
+        response.setHeader("Content-Disposition", "attachment; filename=\"" + proof.file() + "\"");
+        response.setContentLengthLong(Files.size(file));
+        Files.copy(file, response.getOutputStream());
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package org.hito.assurance.proof.web;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/** Anchor firms: which others each one pulls, in what and how much (Q34). */
-@NamedInterface("anchor")
-@NullMarked
-package org.hito.business.anchor;
-
-import org.jspecify.annotations.NullMarked;
-import org.springframework.modulith.NamedInterface;

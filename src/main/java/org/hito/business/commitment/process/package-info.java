@@ -1,5 +1,0 @@
-/** The form handler and the scope of the tasks of {@code commitment-check}. They translate and hold no rule. */
-@NullMarked
-package org.hito.business.commitment.process;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package org.hito.business.deal;
-
-/**
- * Two that go on with one another.
- *
- * @param firm id of a firm at the encounter
- * @param other by name
- */
-public record AgreeContactForm(String firm, String other, String agreed) {}

@@ -1,8 +1,0 @@
-package org.hito.business.deal;
-
-import java.time.Instant;
-import java.util.UUID;
-import org.hito.business.need.Need;
-
-/** Two that met at an encounter and go on with one another. */
-public record AgreedContact(UUID id, Need.Firm firm, Party other, String agreed, Instant at) {}

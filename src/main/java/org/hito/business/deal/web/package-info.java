@@ -1,5 +1,0 @@
-/** Encounters and what came of them, for people and programs. */
-@NullMarked
-package org.hito.business.deal.web;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-package org.hito.business.encounter;
-
-/** Why an encounter does not take place, which firms read too. */
-public record CallOffEncounterForm(String grounds) {}

@@ -1,9 +1,0 @@
-package org.hito.business.encounter;
-
-/** What kind of occasion it is. */
-public enum EncounterKind {
-    BUSINESS_ENCOUNTER,
-    TRADE_MISSION,
-    FAIR,
-    VISIT
-}

@@ -1,9 +1,0 @@
-package org.hito.business.encounter;
-
-/** What has become of an encounter. */
-public enum EncounterStatus {
-    /** It is ahead or under way. */
-    CALLED,
-    TOOK_PLACE,
-    CALLED_OFF
-}

@@ -1,7 +1,0 @@
-package org.hito.business.encounter;
-
-/** What a firm says to an invitation. */
-public enum GuestAnswer {
-    YES,
-    NO
-}

@@ -1,6 +1,0 @@
-package org.hito.business.encounter;
-
-import java.util.List;
-
-/** @param firms by id */
-public record InviteFirmsForm(List<String> firms) {}

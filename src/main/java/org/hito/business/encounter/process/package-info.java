@@ -1,5 +1,0 @@
-/** Delegates and form handlers of {@code encounter}. They translate and hold no rule. */
-@NullMarked
-package org.hito.business.encounter.process;
-
-import org.jspecify.annotations.NullMarked;

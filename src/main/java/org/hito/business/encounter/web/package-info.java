@@ -1,5 +1,0 @@
-/** The list at the door of an encounter, for phones and programs. */
-@NullMarked
-package org.hito.business.encounter.web;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Which firms are likely to leave an initiative, and why: told in words, so that somebody can do something about it. */
-@NullMarked
-package org.hito.business.leaving;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-package org.hito.business.need;
-
-import java.util.UUID;
-
-/** The team has said what answers a need, or that nothing does. */
-public record NeedAnswered(UUID need) {}

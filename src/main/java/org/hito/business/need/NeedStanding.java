@@ -1,9 +1,0 @@
-package org.hito.business.need;
-
-/** What has become of a need. */
-public enum NeedStanding {
-    OPEN,
-    ANSWERED,
-    /** The initiative said openly that it does nothing about it, and why. */
-    NOT_ANSWERED
-}

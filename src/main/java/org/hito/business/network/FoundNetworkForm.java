@@ -1,8 +1,0 @@
-package org.hito.business.network;
-
-import java.time.LocalDate;
-import java.util.List;
-import java.util.UUID;
-
-/** What is told of a network that begins. */
-record FoundNetworkForm(String name, String purpose, LocalDate foundedOn, List<UUID> firms, String rules) {}

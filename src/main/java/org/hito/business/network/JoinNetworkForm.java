@@ -1,6 +1,0 @@
-package org.hito.business.network;
-
-import java.time.LocalDate;
-import java.util.UUID;
-
-record JoinNetworkForm(UUID firm, LocalDate day) {}

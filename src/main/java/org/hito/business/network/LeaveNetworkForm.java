@@ -1,7 +1,0 @@
-package org.hito.business.network;
-
-import java.time.LocalDate;
-import java.util.UUID;
-import org.jspecify.annotations.Nullable;
-
-record LeaveNetworkForm(UUID firm, LocalDate day, @Nullable String grounds) {}

@@ -1,5 +1,0 @@
-/** The page of one's own firm, and the same for programs. */
-@NullMarked
-package org.hito.business.own.web;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reminds firms of what they owe for services (Q37), and keeps when they say they pay. */
-@NullMarked
-package org.hito.business.reminder;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The form handler of a call about a payment. It translates and holds no rule. */
-@NullMarked
-package org.hito.business.reminder.process;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package org.hito.community;
-
-/**
- * The community has decided something about itself; told in the transaction of the decision.
- *
- * @param setting its name
- */
-public record SettingChanged(String setting) {}

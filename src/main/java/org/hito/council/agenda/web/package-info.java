@@ -1,3 +1,0 @@
-/** Proposing over HTTP. */
-@org.jspecify.annotations.NullMarked
-package org.hito.council.agenda.web;

@@ -1,9 +1,0 @@
-package org.hito.council.choice;
-
-/** What it takes to be chosen. */
-public enum ChosenBy {
-    /** More votes than the others. */
-    MOST_VOTES,
-    /** Besides, the majority that the rule of the body asks for. */
-    MAJORITY
-}

@@ -1,7 +1,0 @@
-package org.hito.council.draft;
-
-import java.time.LocalDate;
-import java.util.UUID;
-
-/** Members are asked for their comments on a draft. Published in the transaction that shares it. */
-public record DraftShared(UUID minutes, LocalDate until) {}

@@ -1,0 +1,48 @@
+package org.hito.council.minutes;
+
+import java.time.Instant;
+import java.util.Objects;
+import org.hito.audit.Stream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.springframework.stereotype.Component;
+
+/** What the trail keeps of agreed tasks, in the stream of their body. */
+@Component
+class AgreedTrail {
+
+    static final String SETTLED = "settledAt";
+
+    private final Trail trail;
+
+    AgreedTrail(Trail trail) {
+        this.trail = trail;
+    }
+
+    void agreed(AgreedTask task) {
+        trail.record(
+                of(task, "council.task-agreed").with("agreedAt", task.agreedAt().toString()));
+    }
+
+    void dropped(AgreedTask task, Instant at) {
+        trail.record(of(task, "council.task-dropped").with(SETTLED, at.toString()));
+    }
+
+    void reported(AgreedTask task, AgreedStatus status, String told, Instant at) {
+        trail.record(of(task, "council.task-reported")
+                .with("agreedStatus", status.name())
+                .with("told", told)
+                .with(SETTLED, at.toString()));
+    }
+
+    private static TrailEntry of(AgreedTask task, String event) {
+        return TrailEntry.of(Stream.body(task.body()), event)
+                .with("task", task.id().toString())
+                .with("minutes", task.minutes().toString())
+                .with("point", task.point())
+                .with("text", task.what().text())
+                .with("person", Objects.toString(task.what().person(), null))
+                .with("name", task.what().name())
+                .with("due", task.what().until().toString());
+    }
+}

@@ -1,0 +1,49 @@
+package org.hito.council.minutes;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.hito.council.item.ComposedTitles;
+import org.springframework.context.MessageSource;
+import org.springframework.stereotype.Component;
+
+/** What a body is asked about minutes: kept in the language of the record, read in any. */
+@Component
+class ApprovalWords implements ComposedTitles {
+
+    private static final Locale OF_RECORD = Locale.forLanguageTag("es");
+
+    private final MessageSource texts;
+
+    ApprovalWords(MessageSource texts) {
+        this.texts = texts;
+    }
+
+    String title(int number) {
+        return title(number, OF_RECORD);
+    }
+
+    String title(int number, Locale language) {
+        return say("title", language) + " " + number;
+    }
+
+    String text() {
+        return say("text", OF_RECORD);
+    }
+
+    @Override
+    public List<String> beginnings(Locale language) {
+        return List.of(say("title", language) + " ", say("text", language));
+    }
+
+    /** Minutes as one of the papers of a point. */
+    @Override
+    public List<String> frames(Locale language) {
+        return List.of(
+                Objects.requireNonNull(texts.getMessage("council.minutes.title", new Object[] {"{0}"}, language)));
+    }
+
+    private String say(String key, Locale language) {
+        return Objects.requireNonNull(texts.getMessage("council.approval." + key, null, language));
+    }
+}

@@ -1,0 +1,114 @@
+package org.hito.council.minutes;
+
+import java.sql.Date;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Reads and writes with whom drafts are shared, and what they say. */
+@Component
+class CommentTable {
+
+    private final JdbcClient jdbc;
+
+    CommentTable(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    void share(Sharing sharing) {
+        jdbc.sql(
+                        """
+                        INSERT INTO council_draft_sharing (minutes, until, shared_by, shared_at) VALUES (?, ?, ?, ?)
+                        ON CONFLICT (minutes) DO UPDATE
+                          SET until = excluded.until, shared_by = excluded.shared_by, shared_at = excluded.shared_at
+                        """)
+                .params(sharing.minutes(), Date.valueOf(sharing.until()), sharing.by(), Timestamp.from(sharing.at()))
+                .update();
+    }
+
+    Optional<Sharing> sharing(UUID minutes) {
+        return jdbc.sql("SELECT * FROM council_draft_sharing WHERE minutes = ?")
+                .param(minutes)
+                .query((row, n) -> sharing(row))
+                .optional();
+    }
+
+    /** Those of minutes that are still a draft. */
+    List<Sharing> sharedUntilBefore(LocalDate day) {
+        return jdbc.sql(
+                        """
+                        SELECT s.* FROM council_draft_sharing s JOIN council_minutes m ON m.id = s.minutes
+                        WHERE m.status = 'DRAFT' AND s.until < ?
+                        """)
+                .param(Date.valueOf(day))
+                .query((row, n) -> sharing(row))
+                .list();
+    }
+
+    private static Sharing sharing(ResultSet row) throws SQLException {
+        return new Sharing(
+                row.getObject("minutes", UUID.class),
+                row.getDate("until").toLocalDate(),
+                row.getObject("shared_by", UUID.class),
+                row.getTimestamp("shared_at").toInstant());
+    }
+
+    void add(DraftComment comment) {
+        jdbc.sql("INSERT INTO council_draft_comment (id, point, person, text, at) VALUES (?, ?, ?, ?, ?)")
+                .params(UUID.randomUUID(), comment.point(), comment.by(), comment.text(), Timestamp.from(comment.at()))
+                .update();
+    }
+
+    /** There are comments on the draft that nobody has attended to, as {@link DraftComment#answered} tells it. */
+    boolean waiting(UUID minutes) {
+        return jdbc.sql(
+                        """
+                        SELECT EXISTS (SELECT 1 FROM council_draft_comment c JOIN council_draft_point p ON p.id = c.point
+                          WHERE p.minutes = ?
+                            AND NOT EXISTS (SELECT 1 FROM council_draft_wording w WHERE w.point = p.id AND w.written_at >= c.at))
+                        """)
+                .param(minutes)
+                .query(Boolean.class)
+                .single();
+    }
+
+    /** A draft, and how many comments nobody has attended to. */
+    record Unanswered(UUID minutes, int comments) {}
+
+    /** Those of others than this person, as {@link DraftComment#answered} tells it. */
+    List<Unanswered> unanswered(UUID person) {
+        return jdbc.sql(
+                        """
+                        SELECT m.id AS minutes, count(*) AS comments FROM council_draft_comment c
+                        JOIN council_draft_point p ON p.id = c.point JOIN council_minutes m ON m.id = p.minutes
+                        WHERE m.status = 'DRAFT' AND c.person <> ?
+                          AND NOT EXISTS (SELECT 1 FROM council_draft_wording w WHERE w.point = p.id AND w.written_at >= c.at)
+                        GROUP BY m.id, m.drafted_at ORDER BY m.drafted_at
+                        """)
+                .param(person)
+                .query(Unanswered.class)
+                .list();
+    }
+
+    /** On all points of the minutes, the first one first. */
+    List<DraftComment> comments(UUID minutes) {
+        return jdbc.sql(
+                        """
+                        SELECT c.* FROM council_draft_comment c JOIN council_draft_point p ON p.id = c.point
+                        WHERE p.minutes = ? ORDER BY c.at, c.id
+                        """)
+                .param(minutes)
+                .query((row, n) -> new DraftComment(
+                        row.getObject("point", UUID.class),
+                        row.getObject("person", UUID.class),
+                        row.getString("text"),
+                        row.getTimestamp("at").toInstant()))
+                .list();
+    }
+}

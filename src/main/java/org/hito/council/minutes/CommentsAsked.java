@@ -1,0 +1,24 @@
+package org.hito.council.minutes;
+
+import org.hito.workflow.task.Notices;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Nobody is asked any more for comments on minutes that are approved. */
+@Component
+public class CommentsAsked {
+
+    private final Notices notices;
+
+    CommentsAsked(Notices notices) {
+        this.notices = notices;
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(MinutesApproved event) {
+        notices.withdraw("/minutes/" + event.minutes() + "/draft");
+    }
+}

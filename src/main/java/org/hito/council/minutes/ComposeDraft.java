@@ -1,0 +1,160 @@
+package org.hito.council.minutes;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hito.council.minutes.MinutesText.Part;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.springframework.context.MessageSource;
+import org.springframework.stereotype.Component;
+
+/** Puts the words of chair and secretary into the record. They stand in both languages as they were typed. */
+@Component
+class ComposeDraft {
+
+    private static final Locale OF_RECORD = Locale.forLanguageTag("es");
+
+    private final MessageSource texts;
+    private final People people;
+
+    ComposeDraft(MessageSource texts, People people) {
+        this.texts = texts;
+        this.people = people;
+    }
+
+    /** @param points in the order in which the minutes tell them */
+    CanonicalText.Both compose(CanonicalText.Both record, List<DraftPoint> points, List<AgreedTask> tasks) {
+        Map<UUID, String> names = names(points, tasks);
+        Set<DraftPoint> renamed = points.stream()
+                .filter(it -> !it.beside() && it.isRenamed(title(record, it.number())))
+                .collect(Collectors.toSet());
+        return new CanonicalText.Both(
+                compose(record.es(), points, renamed, tasks, new DraftWords(texts, OF_RECORD, names)),
+                compose(record.en(), points, renamed, tasks, new DraftWords(texts, Locale.ENGLISH, names)));
+    }
+
+    /** What the record calls the point. */
+    String title(CanonicalText.Both record, int number) {
+        DraftWords words = new DraftWords(texts, OF_RECORD, Map.of());
+        return number == DraftPoint.BESIDE
+                ? words.say("beside")
+                : of(record.es(), number)
+                        .get(0)
+                        .heading()
+                        .substring(words.heading(number, "").length());
+    }
+
+    String beside(String title, Locale language) {
+        return new DraftWords(texts, language, Map.of()).beside(title);
+    }
+
+    /** What the record says of the point, in the words of the minutes. */
+    List<Part> of(MinutesText record, int number) {
+        return record.parts().stream()
+                .filter(it -> Objects.equals(it.point(), number))
+                .toList();
+    }
+
+    private Map<UUID, String> names(List<DraftPoint> points, List<AgreedTask> tasks) {
+        return people
+                .all(Stream.concat(
+                                writers(points),
+                                tasks.stream().map(it -> it.what().person()).filter(Objects::nonNull))
+                        .collect(Collectors.toSet()))
+                .values()
+                .stream()
+                .collect(Collectors.toMap(PersonView::id, PersonView::displayName));
+    }
+
+    private static Stream<UUID> writers(List<DraftPoint> points) {
+        return points.stream()
+                .map(DraftPoint::wording)
+                .filter(Objects::nonNull)
+                .map(DraftPoint.Wording::by)
+                .distinct();
+    }
+
+    private MinutesText compose(
+            MinutesText record,
+            List<DraftPoint> points,
+            Set<DraftPoint> renamed,
+            List<AgreedTask> tasks,
+            DraftWords words) {
+        List<Part> parts = record.parts();
+        int from = IntStream.range(0, parts.size())
+                .filter(i -> parts.get(i).point() != null)
+                .findFirst()
+                .orElse(parts.size() - 1);
+        List<Part> written = new ArrayList<>(parts.subList(0, from));
+        points.forEach(point -> written.addAll(worded(
+                of(record, point.number()),
+                point,
+                tasks.stream().filter(it -> it.point() == point.number()).toList(),
+                renamed.contains(point),
+                words)));
+        parts.subList(from, parts.size()).stream()
+                .filter(it -> it.point() == null)
+                .forEach(written::add);
+        return new MinutesText(record.title(), record.body(), signed(written, points, words), record.annex());
+    }
+
+    private static List<Part> worded(
+            List<Part> record, DraftPoint point, List<AgreedTask> tasks, boolean renamed, DraftWords words) {
+        DraftPoint.Wording wording = point.wording();
+        if (wording == null) {
+            return record;
+        }
+        List<Part> agreed = tasks.isEmpty() ? List.of() : List.of(words.agreed(tasks, point.number()));
+        List<String> discussed = wording.discussed()
+                .lines()
+                .map(String::strip)
+                .filter(it -> !it.isEmpty())
+                .toList();
+        if (point.beside()) {
+            return discussed.isEmpty() && agreed.isEmpty()
+                    ? List.of()
+                    : Stream.concat(
+                                    Stream.of(new Part(
+                                            2,
+                                            words.beside(wording.title()),
+                                            List.of(),
+                                            discussed,
+                                            null,
+                                            point.number())),
+                                    agreed.stream())
+                            .toList();
+        }
+        List<Part> parts = new ArrayList<>(record);
+        if (renamed) {
+            parts.set(0, record.get(0).called(words.heading(point.number(), wording.title())));
+        }
+        if (!discussed.isEmpty()) {
+            // After the question and before what became of it.
+            parts.add(1, new Part(3, words.say("discussed"), List.of(), discussed, null, point.number()));
+        }
+        parts.addAll(agreed);
+        return parts;
+    }
+
+    /** The last part says whose words stand among those of the record. */
+    private static List<Part> signed(List<Part> parts, List<DraftPoint> points, DraftWords words) {
+        String all = writers(points).map(words::name).sorted().collect(Collectors.joining(", "));
+        if (all.isEmpty()) {
+            return parts;
+        }
+        List<Part> whole = new ArrayList<>(parts);
+        Part last = whole.remove(whole.size() - 1);
+        List<String> sentences = new ArrayList<>(last.sentences());
+        sentences.add(words.say("written-by", all));
+        whole.add(new Part(last.level(), last.heading(), last.facts(), sentences, last.table(), last.point()));
+        return whole;
+    }
+}

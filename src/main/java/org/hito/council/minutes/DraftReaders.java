@@ -1,0 +1,36 @@
+package org.hito.council.minutes;
+
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.council.body.Bodies;
+import org.hito.council.body.Seat;
+import org.hito.council.session.SessionRecords;
+import org.hito.council.session.SessionSeat;
+import org.hito.council.session.Stay;
+import org.springframework.stereotype.Component;
+
+/** Whose comments a draft asks for: whoever was at the session, and whoever holds a seat of the body today. */
+@Component
+public class DraftReaders {
+
+    private final SessionRecords sessions;
+    private final Bodies bodies;
+
+    DraftReaders(SessionRecords sessions, Bodies bodies) {
+        this.sessions = sessions;
+        this.bodies = bodies;
+    }
+
+    public Set<UUID> of(Minutes minutes) {
+        List<SessionSeat> attendance = minutes.session() == null
+                ? List.of()
+                : sessions.of(minutes.session()).seats();
+        return Stream.concat(
+                        attendance.stream().flatMap(it -> it.sat().stream()).map(Stay::person),
+                        bodies.seats(minutes.body()).stream().map(Seat::holder).flatMap(Stream::ofNullable))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+}

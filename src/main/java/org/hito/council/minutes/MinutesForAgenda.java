@@ -1,0 +1,117 @@
+package org.hito.council.minutes;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.hito.council.item.Item;
+import org.hito.council.item.ItemKind;
+import org.hito.council.item.Paper;
+import org.hito.council.item.Question;
+import org.hito.council.round.OpenItem;
+import org.hito.council.session.LastMinutes;
+import org.hito.platform.Leave;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Asks a body to approve minutes at a session. */
+@Component
+class MinutesForAgenda implements LastMinutes {
+
+    private final JdbcClient jdbc;
+    private final MinutesPoints points;
+    private final MinutesList minutes;
+    private final DraftDesk drafts;
+    private final OpenItem openItem;
+    private final ApprovalWords words;
+
+    MinutesForAgenda(
+            JdbcClient jdbc,
+            MinutesPoints points,
+            MinutesList minutes,
+            DraftDesk drafts,
+            OpenItem openItem,
+            ApprovalWords words) {
+        this.jdbc = jdbc;
+        this.points = points;
+        this.minutes = minutes;
+        this.drafts = drafts;
+        this.openItem = openItem;
+        this.words = words;
+    }
+
+    @Override
+    public List<Draft> of(UUID body) {
+        return waiting(body).stream()
+                .map(it -> new Draft(
+                        it.id(),
+                        words.title(it.number(), LocaleContextHolder.getLocale()),
+                        drafts.sharing(it).isPresent()))
+                .toList();
+    }
+
+    private List<Minutes> waiting(UUID body) {
+        return jdbc
+                .sql(
+                        """
+                        SELECT id FROM council_minutes m WHERE body = ? AND status = 'DRAFT'
+                          AND NOT EXISTS (SELECT 1 FROM council_minutes_point p WHERE p.minutes = m.id AND p.open) ORDER BY number
+                        """)
+                .param(body)
+                .query(UUID.class)
+                .list()
+                .stream()
+                .flatMap(it -> minutes.find(it).stream())
+                .toList();
+    }
+
+    @Override
+    @Transactional(propagation = Propagation.MANDATORY)
+    public List<UUID> asked(UUID body, UUID secretary, List<UUID> ids) {
+        Map<UUID, Minutes> waiting = waiting(body).stream().collect(Collectors.toMap(Minutes::id, Function.identity()));
+        List<UUID> asked = new ArrayList<>();
+        for (UUID id : ids) {
+            Minutes drafted = waiting.remove(id);
+            asked.add(drafted == null ? id : ask(drafted, secretary));
+        }
+        return asked;
+    }
+
+    /** Only at a session: in writing whoever presided approves them. */
+    private UUID ask(Minutes drafted, UUID secretary) {
+        Item item = openItem.added(new Question(
+                        drafted.body(),
+                        ItemKind.STRATEGIC,
+                        null,
+                        null,
+                        1,
+                        words.title(drafted.number()),
+                        words.text(),
+                        List.of(new Paper(drafted.spanish().title(), "/minutes/" + drafted.id(), drafted.digest())),
+                        List.of(),
+                        secretary)
+                .atSessions());
+        points.ask(item.id(), drafted.id());
+        return item.id();
+    }
+
+    @Override
+    public Leave vote(UUID item) {
+        return points.minutes(item)
+                .flatMap(minutes::find)
+                .map(it -> drafts.heard(it, true))
+                .orElse(Leave.given());
+    }
+
+    @Override
+    public Set<UUID> among(Collection<UUID> asked) {
+        return points.among(asked);
+    }
+}

@@ -1,0 +1,43 @@
+package org.hito.council.minutes;
+
+import java.util.Optional;
+import org.hito.platform.Leave;
+import org.hito.platform.StateMoved;
+import org.hito.platform.web.Moments;
+import org.springframework.stereotype.Component;
+
+/** Minutes on an agenda belong to the body: nobody else approves them, and what it votes on stays as it reads it. */
+@Component
+class MinutesOnAgenda implements ApprovalAtSession {
+
+    private final MinutesPoints points;
+    private final Moments moments;
+
+    MinutesOnAgenda(MinutesPoints points, Moments moments) {
+        this.points = points;
+        this.moments = moments;
+    }
+
+    @Override
+    public boolean isAhead(Minutes minutes) {
+        return ahead(minutes).isPresent();
+    }
+
+    @Override
+    public Leave alone(Minutes minutes) {
+        return Leave.given()
+                .unless(ahead(minutes), it -> new StateMoved("problem.minutes-on-agenda", moments.day(it.planned())));
+    }
+
+    @Override
+    public Leave wording(Minutes minutes) {
+        return Leave.given()
+                .unless(
+                        ahead(minutes).filter(MinutesPoints.Ahead::voting),
+                        it -> new StateMoved("problem.minutes-voted-on"));
+    }
+
+    private Optional<MinutesPoints.Ahead> ahead(Minutes minutes) {
+        return minutes.status() == MinutesStatus.DRAFT ? points.ahead(minutes.id()) : Optional.empty();
+    }
+}

@@ -1,0 +1,58 @@
+package org.hito.council.minutes;
+
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.council.session.AgendaPoint;
+import org.hito.council.session.SessionRecords;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.initiative.Team;
+import org.springframework.stereotype.Component;
+
+/** Who can be given what was agreed: the body and those who were there, their secretary, and the teams of what was on the agenda. */
+@Component
+class PeopleOfPoint {
+
+    private final DraftReaders readers;
+    private final SessionRecords sessions;
+    private final AgreeTasks agreed;
+    private final Team team;
+    private final People people;
+
+    PeopleOfPoint(DraftReaders readers, SessionRecords sessions, AgreeTasks agreed, Team team, People people) {
+        this.readers = readers;
+        this.sessions = sessions;
+        this.agreed = agreed;
+        this.team = team;
+        this.people = people;
+    }
+
+    /** By name; somebody who has left stays as long as the minutes name them. */
+    List<PersonView> of(Minutes minutes) {
+        Set<UUID> all = new HashSet<>(readers.of(minutes));
+        all.add(minutes.secretary());
+        all.add(minutes.chair());
+        if (minutes.session() != null) {
+            team.of(sessions.of(minutes.session()).agenda().stream()
+                            .map(AgendaPoint::initiative)
+                            .filter(Objects::nonNull)
+                            .distinct()
+                            .toList())
+                    .forEach(it -> all.add(it.person()));
+        }
+        Set<UUID> named = new HashSet<>();
+        agreed.of(minutes.id()).stream()
+                .map(it -> it.what().person())
+                .filter(Objects::nonNull)
+                .forEach(named::add);
+        all.addAll(named);
+        return people.all(all).values().stream()
+                .filter(it -> it.enabled() || named.contains(it.id()))
+                .sorted(Comparator.comparing(PersonView::displayName))
+                .toList();
+    }
+}

@@ -1,0 +1,44 @@
+package org.hito.council.minutes.process;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.council.minutes.AgreedTask;
+import org.hito.council.minutes.ReportAgreedTask;
+import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.task.TaskScope;
+import org.hito.workflow.task.TaskScopes;
+import org.hito.workflow.task.TaskSubjects;
+import org.springframework.context.annotation.Bean;
+import org.springframework.stereotype.Component;
+
+/** An agreed task is for the person who does it, or for the secretary who asks somebody without an account. */
+@Component
+class AgreedTasks implements TaskScopes {
+
+    private static final String PROCESS = "agreed-task";
+
+    private final ReportAgreedTask agreed;
+    private final CommunityCalendar calendar;
+
+    AgreedTasks(ReportAgreedTask agreed, CommunityCalendar calendar) {
+        this.agreed = agreed;
+        this.calendar = calendar;
+    }
+
+    @Override
+    public Set<String> processes() {
+        return Set.of(PROCESS);
+    }
+
+    @Override
+    public TaskScope scope(String process, String businessKey) {
+        AgreedTask task = agreed.ofTask(UUID.fromString(businessKey));
+        return new TaskScope(null, null, calendar.endOf(task.what().until()), Map.of("owner", task.asked()));
+    }
+
+    @Bean
+    static TaskSubjects agreedOfTasks(ReportAgreedTask agreed) {
+        return TaskSubjects.together(PROCESS, agreed::texts);
+    }
+}

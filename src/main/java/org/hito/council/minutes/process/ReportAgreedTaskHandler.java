@@ -1,0 +1,48 @@
+package org.hito.council.minutes.process;
+
+import java.util.Map;
+import java.util.UUID;
+import org.hito.council.minutes.AgreedTask;
+import org.hito.council.minutes.ReportAgreedTask;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskFacts;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Whoever has an agreed task tells what became of it, for the next agenda. */
+@Component
+class ReportAgreedTaskHandler implements FormHandler<ReportAgreedTaskForm> {
+
+    private final ReportAgreedTask report;
+    private final People people;
+    private final JsonMapper json;
+
+    ReportAgreedTaskHandler(ReportAgreedTask report, People people, JsonMapper json) {
+        this.report = report;
+        this.people = people;
+        this.json = json;
+    }
+
+    @Override
+    public FormPrefill prefill(TaskFacts task) {
+        AgreedTask agreed = report.ofTask(UUID.fromString(task.businessKey()));
+        UUID person = agreed.what().person();
+        String who = person == null
+                ? agreed.what().name()
+                : people.find(person).map(PersonView::displayName).orElse("");
+        return FormPrefill.of(
+                json.createObjectNode().put("task", agreed.what().text()).put("who", who));
+    }
+
+    @Override
+    public Map<String, Object> submitted(TaskFacts task, ReportAgreedTaskForm form) {
+        report.execute(
+                UUID.fromString(task.businessKey()),
+                form.result() == ReportAgreedTaskForm.Result.DONE,
+                form.told().strip());
+        return Map.of();
+    }
+}

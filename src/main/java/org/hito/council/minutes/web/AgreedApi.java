@@ -1,0 +1,30 @@
+package org.hito.council.minutes.web;
+
+import java.util.List;
+import org.hito.council.session.AgreedBefore;
+import org.hito.council.session.SessionAccess;
+import org.hito.platform.Ids;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Agreed tasks by API. Doing them is a task like any other. */
+@RestController
+class AgreedApi {
+
+    private final SessionAccess sessions;
+    private final AgreedBefore agreed;
+
+    AgreedApi(SessionAccess sessions, AgreedBefore agreed) {
+        this.sessions = sessions;
+        this.agreed = agreed;
+    }
+
+    record AgreedTasks(List<AgreedBefore.AgreedLine> items) {}
+
+    /** What the body of a session has agreed to have done: what is open, and what was settled since its last session. */
+    @GetMapping("/api/sessions/{id}/agreed-tasks")
+    AgreedTasks agreed(@PathVariable String id) {
+        return new AgreedTasks(agreed.of(sessions.visible(Ids.of(id))));
+    }
+}

@@ -1,0 +1,130 @@
+package org.hito.council.minutes.web;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.council.minutes.AgreeTasks;
+import org.hito.council.minutes.Agreed;
+import org.hito.council.minutes.AgreedTask;
+import org.hito.council.minutes.DraftComment;
+import org.hito.council.minutes.DraftDesk;
+import org.hito.council.minutes.DraftPoint;
+import org.hito.council.minutes.Minutes;
+import org.hito.council.minutes.MinutesList;
+import org.hito.council.minutes.MinutesMay;
+import org.hito.council.minutes.Sharing;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.platform.CommunityCalendar;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Drafts as their readers see them, with names. */
+@Component
+class DraftViews {
+
+    private final MinutesList list;
+    private final MinutesMay may;
+    private final DraftDesk desk;
+    private final AgreeTasks agree;
+    private final People people;
+    private final CommunityCalendar calendar;
+
+    DraftViews(
+            MinutesList list,
+            MinutesMay may,
+            DraftDesk desk,
+            AgreeTasks agree,
+            People people,
+            CommunityCalendar calendar) {
+        this.list = list;
+        this.may = may;
+        this.desk = desk;
+        this.agree = agree;
+        this.people = people;
+        this.calendar = calendar;
+    }
+
+    DraftView of(UUID id) {
+        Minutes minutes = list.visible(id);
+        List<DraftPoint> points = desk.points(minutes);
+        List<DraftComment> comments = desk.comments(id);
+        List<AgreedTask> tasks = agree.of(id);
+        Map<UUID, PersonView> names = people.all(Stream.concat(
+                        points.stream()
+                                .map(DraftPoint::wording)
+                                .filter(Objects::nonNull)
+                                .map(DraftPoint.Wording::by),
+                        Stream.concat(
+                                comments.stream().map(DraftComment::by),
+                                tasks.stream().map(it -> it.what().person()).filter(Objects::nonNull)))
+                .collect(Collectors.toSet()));
+        return new DraftView(
+                id,
+                minutes.number(),
+                minutes.digest(),
+                desk.sharing(minutes).map(Sharing::until).orElse(null),
+                desk.open(minutes),
+                points.stream().map(it -> point(it, comments, tasks, names)).toList(),
+                may.of(minutes));
+    }
+
+    /** What members said about a point, for whoever words it. */
+    List<DraftView.CommentView> comments(DraftPoint point) {
+        List<DraftComment> comments = desk.comments(point.minutes()).stream()
+                .filter(it -> it.point().equals(point.id()))
+                .toList();
+        Map<UUID, PersonView> names =
+                people.all(comments.stream().map(DraftComment::by).collect(Collectors.toSet()));
+        return comments.stream()
+                .map(it -> comment(it, point, names.get(it.by())))
+                .toList();
+    }
+
+    private DraftView.WordedPointView point(
+            DraftPoint it, List<DraftComment> comments, List<AgreedTask> tasks, Map<UUID, PersonView> names) {
+        DraftPoint.Wording wording = it.wording();
+        return new DraftView.WordedPointView(
+                it.id(),
+                it.number(),
+                it.place(),
+                desk.called(it, LocaleContextHolder.getLocale()),
+                wording == null || wording.discussed().isEmpty() ? null : wording.discussed(),
+                wording == null ? null : wording(wording, names.get(wording.by())),
+                tasks.stream()
+                        .filter(task -> task.point() == it.number())
+                        .map(task -> task(task.what(), names))
+                        .toList(),
+                comments.stream()
+                        .filter(comment -> comment.point().equals(it.id()))
+                        .map(comment -> comment(comment, it, names.get(comment.by())))
+                        .toList(),
+                desk.recorded(it, LocaleContextHolder.getLocale().getLanguage()));
+    }
+
+    private static DraftView.AgreedView task(Agreed it, Map<UUID, PersonView> names) {
+        PersonView person = it.person() == null ? null : names.get(it.person());
+        return new DraftView.AgreedView(
+                it.text(),
+                person == null ? Objects.requireNonNullElse(it.name(), "") : person.displayName(),
+                it.until());
+    }
+
+    private DraftView.CommentView comment(DraftComment it, DraftPoint point, @Nullable PersonView by) {
+        return new DraftView.CommentView(
+                by == null ? "" : by.username(),
+                by == null ? "" : by.displayName(),
+                calendar.at(it.at()),
+                it.text(),
+                it.answered(point));
+    }
+
+    private DraftView.WordingView wording(DraftPoint.Wording it, @Nullable PersonView by) {
+        return new DraftView.WordingView(
+                it.id(), by == null ? "" : by.username(), by == null ? "" : by.displayName(), calendar.at(it.at()));
+    }
+}

@@ -1,5 +1,0 @@
-/** Recusals over HTTP. */
-@NullMarked
-package org.hito.council.recusal.web;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,45 @@
+package org.hito.council.round;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.UUID;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Whoever comes to direct an initiative leaves the rounds that are open on it: nobody votes on an own matter. */
+@Component
+public class RecuseDirector {
+
+    private final RoundsOfInitiative rounds;
+    private final RoundWriter writer;
+    private final SeatDone seatDone;
+    private final CouncilTrail trail;
+    private final Clock clock;
+
+    RecuseDirector(RoundsOfInitiative rounds, RoundWriter writer, SeatDone seatDone, CouncilTrail trail, Clock clock) {
+        this.rounds = rounds;
+        this.writer = writer;
+        this.seatDone = seatDone;
+        this.trail = trail;
+        this.clock = clock;
+    }
+
+    /** Locks the open rounds of the initiative. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void execute(UUID initiative, UUID person) {
+        for (Round round : rounds.lockOpen(initiative)) {
+            writer.withoutSubstitute(round, person);
+            round.seatOf(person).filter(RollSeat::mayVote).ifPresent(seat -> recuse(round, seat));
+        }
+    }
+
+    private void recuse(Round round, RollSeat seat) {
+        Instant now = clock.instant();
+        RollSeat.Recusal recusal = new RollSeat.Recusal(RecusalKind.OWN_ITEM, null, now);
+        RollSeat recused = round.put(seat.recused(recusal));
+        writer.recuse(round, recused, recusal);
+        trail.recused(round, recused, recusal);
+        seatDone.afterRecusal(round, recused, now);
+    }
+}

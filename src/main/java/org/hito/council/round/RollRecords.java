@@ -1,0 +1,207 @@
+package org.hito.council.round;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.hito.audit.TrailedRecords;
+import org.hito.audit.record.TrailedRows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Where the trail holds who could vote in a round: the seats that it froze as it opened, and which left it for a conflict of interest. */
+@Component
+class RollRecords implements TrailedRecords {
+
+    private static final String RECUSAL = "recusal";
+    private static final String ROUND = "round";
+    private static final String ROLL = "roll";
+    private static final String ATTENDING = "attending";
+    private static final String SEAT = "seat";
+    private static final String SUBSTITUTES = "seatSubstitutes";
+    private static final String CLAIM = "claim";
+    private static final String GROUNDS = "grounds";
+    private static final String REASONS = "reasons";
+    private static final String UPHELD = "council.recusal-upheld";
+    private static final List<String> FROZEN = List.of("institution", "position", "holder", "interested", RECUSAL);
+
+    private static final Map<String, RecusalKind> RECUSED = Map.of(
+            "council.recusal-declared",
+            RecusalKind.DECLARED,
+            "council.recusal-of-director",
+            RecusalKind.OWN_ITEM,
+            UPHELD,
+            RecusalKind.CLAIMED);
+
+    private static final String OF_ROUND =
+            """
+            FROM council_round r JOIN council_item i ON i.id = r.item LEFT JOIN council_round f ON f.item = r.item AND f.number = r.number - 1
+            """;
+
+    /**
+     * Whether a seat was out of it as the round began. A written vote that goes on is said to have opened when the one before it did, and
+     * began as that one was taken up again.
+     */
+    private static final String FROM_THE_START =
+            """
+            coalesce(s.recused_at < greatest(r.opened_at, f.resumed_at)
+              OR s.recused_at = greatest(r.opened_at, f.resumed_at) AND s.recusal = 'OWN_ITEM', true)
+            """;
+
+    private final TrailedRows rows;
+
+    RollRecords(TrailedRows rows) {
+        this.rows = rows;
+    }
+
+    @Override
+    public List<Kind> kinds() {
+        return List.of(
+                new Kind(
+                        ROLL,
+                        Set.of("council.round-opened"),
+                        List.of(ROUND),
+                        List.of(ROLL),
+                        Match.LAST,
+                        ofRound(
+                                """
+                                SELECT r.id AS round, i.initiative, i.body, coalesce(jsonb_object_agg(s.seat, jsonb_build_object('institution',
+                                    s.institution, 'position', s.position, 'holder', s.holder, 'interested', s.interested, 'recusal',
+                                    CASE WHEN %s THEN s.recusal END)) FILTER (WHERE s.seat IS NOT NULL), '{}') AS "roll:json"
+                                %s LEFT JOIN council_round_seat s ON s.round = r.id GROUP BY r.id, i.initiative, i.body
+                                """
+                                        .formatted(FROM_THE_START, OF_ROUND)),
+                        (event, roll) -> frozen(roll)),
+                new Kind(
+                                ROLL,
+                                Set.of("council.round-opened"),
+                                List.of(ROUND),
+                                List.of("sectors"),
+                                Match.COPY,
+                                ofRound(
+                                        """
+                                        SELECT r.id AS round, i.initiative, i.body, (SELECT coalesce(jsonb_agg(s.sector ORDER BY s.seat::text COLLATE "C"), '[]')
+                                          FROM council_round_seat s WHERE s.round = r.id) AS "sectors:json"
+                                        FROM council_round r JOIN council_item i ON i.id = r.item
+                                        """))
+                        .since("sectors"),
+                new Kind(
+                        ROLL,
+                        Set.of("council.attendance-noted"),
+                        List.of(ROUND),
+                        List.of(ATTENDING),
+                        Match.COPY,
+                        ofRound(
+                                """
+                                SELECT r.id AS round, i.initiative, i.body, (SELECT jsonb_agg(s.institution ORDER BY s.institution COLLATE "C")
+                                  FROM council_round_seat s WHERE s.round = r.id AND s.attending) AS "attending:json"
+                                FROM council_round r JOIN council_item i ON i.id = r.item
+                                """),
+                        (event, attending) -> inOrder(attending)),
+                // it may change until the vote ends
+                new Kind(
+                                ROLL,
+                                Set.of("council.round-closed"),
+                                List.of(ROUND),
+                                List.of(SUBSTITUTES),
+                                Match.COPY,
+                                ofRound(
+                                        """
+                                        SELECT r.id AS round, i.initiative, i.body, (SELECT coalesce(jsonb_agg(s.seat || ' ' || s.substitute
+                                            ORDER BY s.seat::text COLLATE "C"), '[]')
+                                          FROM council_round_seat s WHERE s.round = r.id AND s.substitute IS NOT NULL) AS "seatSubstitutes:json"
+                                        FROM council_round r JOIN council_item i ON i.id = r.item WHERE r.status = 'CLOSED'
+                                        """))
+                        .since(SUBSTITUTES),
+                new Kind(
+                                RECUSAL,
+                                RECUSED.keySet(),
+                                List.of(ROUND, SEAT),
+                                List.of(STATUS, GROUNDS, "recusedAt"),
+                                Match.LAST,
+                                ofRound(
+                                        """
+                                        SELECT s.round, s.seat, s.recusal AS status, s.grounds, s.recused_at AS "recusedAt", i.initiative, i.body
+                                        %s JOIN council_round_seat s ON s.round = r.id WHERE s.recusal IS NOT NULL AND NOT %s
+                                        """
+                                                .formatted(OF_ROUND, FROM_THE_START)),
+                                new Recusals())
+                        .since("recusedAt"),
+                // who may vote has no reason not to
+                new Kind(
+                        RECUSAL,
+                        RECUSED.keySet(),
+                        List.of(ROUND, SEAT),
+                        List.of(GROUNDS, "recusedAt"),
+                        Match.COPY,
+                        ofRound(
+                                """
+                                SELECT s.round, s.seat, s.grounds, s.recused_at AS "recusedAt", i.initiative, i.body
+                                FROM council_round_seat s JOIN council_round r ON r.id = s.round JOIN council_item i ON i.id = r.item
+                                WHERE s.recusal IS NULL
+                                """),
+                        (event, value) -> null),
+                new Kind(
+                        RECUSAL,
+                        Set.of("council.recusal-claimed"),
+                        List.of(ROUND, CLAIM),
+                        List.of(GROUNDS, AUTHOR),
+                        Match.LAST,
+                        claims("c.grounds, c.claimed_by AS actor", "")),
+                new Kind(
+                        RECUSAL,
+                        Set.of(UPHELD, "council.recusal-dismissed"),
+                        List.of(ROUND, CLAIM),
+                        List.of(STATUS, REASONS, AUTHOR),
+                        Match.LAST,
+                        claims(
+                                "c.upheld::text AS status, c.reasons, c.ruled_by AS actor",
+                                "WHERE c.ruled_at IS NOT NULL"),
+                        (event, value) -> event.equals(value) ? String.valueOf(event.equals(UPHELD)) : value));
+    }
+
+    private static @Nullable Object inOrder(@Nullable Object attending) {
+        return attending instanceof List<?> institutions && !institutions.isEmpty()
+                ? institutions.stream().map(String::valueOf).sorted().toList()
+                : null;
+    }
+
+    /** The chair upholds one with reasons. */
+    private static final class Recusals implements Reading {
+
+        @Override
+        public @Nullable Object of(String event, @Nullable Object value) {
+            return event.equals(value) ? String.valueOf(RECUSED.get(event)) : value;
+        }
+
+        @Override
+        public String called(String field, String event, Map<String, @Nullable Object> data) {
+            return field.equals(GROUNDS) && event.equals(UPHELD) ? REASONS : field;
+        }
+    }
+
+    private Rows claims(String values, String which) {
+        return ofRound("SELECT c.id AS claim, c.round, i.initiative, i.body, " + values
+                + " FROM council_recusal_claim c JOIN council_round r ON r.id = c.round JOIN council_item i ON i.id = r.item "
+                + which);
+    }
+
+    private Rows ofRound(String query) {
+        return rows.of("/rounds/{id}", ROUND, query);
+    }
+
+    /** By seat; what else a roll says may change while the round is open. */
+    private static Map<String, @Nullable Object> frozen(@Nullable Object roll) {
+        Map<String, @Nullable Object> frozen = new LinkedHashMap<>();
+        if (roll instanceof List<?> seats) {
+            for (Object seat : seats) {
+                if (seat instanceof Map<?, ?> values) {
+                    Map<String, @Nullable Object> kept = new LinkedHashMap<>();
+                    FROZEN.forEach(it -> kept.put(it, values.get(it)));
+                    frozen.put(String.valueOf(values.get(SEAT)), kept);
+                }
+            }
+        }
+        return frozen;
+    }
+}

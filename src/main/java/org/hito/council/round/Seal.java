@@ -1,0 +1,80 @@
+package org.hito.council.round;
+
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.UUID;
+import javax.crypto.Cipher;
+import javax.crypto.Mac;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/** Locks the texts of one vote and names each by a handle that only the key finds again from its seat. */
+final class Seal {
+
+    /** Bytes: one half locks, the other makes the handles. */
+    static final int KEY = 64;
+
+    private static final int NONCE = 12;
+    private static final int TAG = 128;
+
+    /** All texts but the very long ones are equally long, so that their length does not tell a plain yes from grounds. */
+    private static final int BLOCK = 8192;
+
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final SecretKeySpec lock;
+    private final SecretKeySpec names;
+
+    Seal(byte[] key) {
+        this.lock = new SecretKeySpec(key, 0, KEY / 2, "AES");
+        this.names = new SecretKeySpec(key, KEY / 2, KEY / 2, "HmacSHA256");
+    }
+
+    String handle(UUID seat) {
+        try {
+            Mac mac = Mac.getInstance(names.getAlgorithm());
+            mac.init(names);
+            return HexFormat.of().formatHex(mac.doFinal(seat.toString().getBytes(StandardCharsets.US_ASCII)));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    byte[] close(String handle, String text) {
+        byte[] plain = text.getBytes(StandardCharsets.UTF_8);
+        byte[] padded = Arrays.copyOf(plain, (plain.length / BLOCK + 1) * BLOCK);
+        Arrays.fill(padded, plain.length, padded.length, (byte) ' ');
+        byte[] nonce = new byte[NONCE];
+        RANDOM.nextBytes(nonce);
+        try {
+            byte[] locked = cipher(Cipher.ENCRYPT_MODE, nonce, handle).doFinal(padded);
+            byte[] whole = Arrays.copyOf(nonce, NONCE + locked.length);
+            System.arraycopy(locked, 0, whole, NONCE, locked.length);
+            return whole;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Empty where another key closed it, or somebody changed it since. */
+    Optional<String> open(String handle, byte[] closed) {
+        try {
+            byte[] plain = cipher(Cipher.DECRYPT_MODE, Arrays.copyOf(closed, NONCE), handle)
+                    .doFinal(closed, NONCE, closed.length - NONCE);
+            return Optional.of(new String(plain, StandardCharsets.UTF_8).strip());
+        } catch (GeneralSecurityException | IllegalArgumentException spoiled) {
+            return Optional.empty();
+        }
+    }
+
+    private Cipher cipher(int mode, byte[] nonce, String handle) throws GeneralSecurityException {
+        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        cipher.init(mode, lock, new GCMParameterSpec(TAG, nonce));
+        cipher.updateAAD(handle.getBytes(StandardCharsets.US_ASCII));
+        return cipher;
+    }
+}

@@ -1,0 +1,93 @@
+package org.hito.council.round;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.stereotype.Component;
+
+/**
+ * A key for each secret vote, in a file of its own that ends with the vote. The database never has it, so that no copy of the
+ * database alone, and none that is made later, tells who voted what.
+ */
+@Component
+class SealKeys {
+
+    private static final String ENDING = ".key";
+
+    private final SecureRandom random = new SecureRandom();
+    private final Path folder;
+
+    SealKeys(@Value("${hito.data-dir:./data}") Path data) {
+        this.folder = data.resolve("secret-votes");
+    }
+
+    Optional<Seal> of(UUID vote) {
+        try {
+            Path file = file(vote);
+            return Files.exists(file) ? Optional.of(new Seal(Files.readAllBytes(file))) : Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    Seal make(UUID vote) {
+        byte[] key = new byte[Seal.KEY];
+        random.nextBytes(key);
+        try {
+            Files.createDirectories(folder);
+            Path draft = Files.createTempFile(folder, ".key", null, ownerOnly());
+            Files.write(draft, key);
+            Files.move(draft, file(vote), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return new Seal(key);
+    }
+
+    void destroy(UUID vote) {
+        try {
+            Files.deleteIfExists(file(vote));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Votes that have a key. */
+    List<UUID> all() {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.map(it -> it.getFileName().toString())
+                    .filter(it -> it.endsWith(ENDING) && !it.startsWith("."))
+                    .map(it -> UUID.fromString(it.substring(0, it.length() - ENDING.length())))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Path file(UUID vote) {
+        return folder.resolve(vote + ENDING);
+    }
+
+    /** Windows has no modes; there the file inherits the rights of the data folder. */
+    private static FileAttribute<?>[] ownerOnly() {
+        return FileSystems.getDefault().supportedFileAttributeViews().contains("posix")
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
+                }
+                : new FileAttribute<?>[0];
+    }
+}

@@ -1,0 +1,109 @@
+package org.hito.council.round;
+
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.platform.StateMoved;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** What was said in votes that are secret and not over. Whoever calls has locked the round. */
+@Component
+@Transactional(propagation = Propagation.MANDATORY)
+public class SealedVotes {
+
+    private record Row(String handle, byte[] content) {}
+
+    private final JdbcClient jdbc;
+    private final SealKeys keys;
+
+    SealedVotes(JdbcClient jdbc, SealKeys keys) {
+        this.jdbc = jdbc;
+        this.keys = keys;
+    }
+
+    /** Takes the place of what the seat said before, of which nothing stays. */
+    public void put(UUID round, UUID seat, String said) {
+        Seal seal = keys.of(round).orElseGet(() -> begin(round));
+        String handle = seal.handle(seat);
+        jdbc.sql(
+                        """
+                        INSERT INTO council_sealed_vote (handle, round, content) VALUES (?, ?, ?)
+                        ON CONFLICT (handle) DO UPDATE SET content = EXCLUDED.content
+                        """)
+                .params(handle, round, seal.close(handle, said))
+                .update();
+    }
+
+    /** Where others have voted already, their key lies elsewhere, and with a second one nobody could open both. */
+    private Seal begin(UUID round) {
+        boolean begun = jdbc.sql("SELECT EXISTS (SELECT 1 FROM council_sealed_vote WHERE round = ?)")
+                .param(round)
+                .query(Boolean.class)
+                .single();
+        if (begun) {
+            throw new StateMoved("problem.secret-key-elsewhere");
+        }
+        return keys.make(round);
+    }
+
+    /** The seat does not vote any more. */
+    public void remove(UUID round, UUID seat) {
+        keys.of(round).ifPresent(seal -> jdbc.sql("DELETE FROM council_sealed_vote WHERE handle = ?")
+                .param(seal.handle(seat))
+                .update());
+    }
+
+    /** All that can be read, in the order of a lot. */
+    public List<String> open(UUID round) {
+        Optional<Seal> seal = keys.of(round);
+        List<String> opened = new ArrayList<>(jdbc
+                .sql("SELECT handle, content FROM council_sealed_vote WHERE round = ?")
+                .param(round)
+                .query((row, n) -> new Row(row.getString(1), row.getBytes(2)))
+                .list()
+                .stream()
+                .flatMap(it -> seal.flatMap(key -> key.open(it.handle(), it.content())).stream())
+                .toList());
+        Collections.shuffle(opened, new SecureRandom());
+        return opened;
+    }
+
+    /** The vote is over: what lay here goes with it, and the key as soon as that is sure. */
+    public void destroy(UUID round) {
+        jdbc.sql("DELETE FROM council_sealed_vote WHERE round = ?").param(round).update();
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                keys.destroy(round);
+            }
+        });
+    }
+
+    /** Whoever was stopped between the end of a vote and that of its key does it now. */
+    @EventListener(ApplicationReadyEvent.class)
+    @Transactional
+    public void destroyLeftOver() {
+        List<UUID> kept = keys.all();
+        Stream<UUID> over = kept.isEmpty()
+                ? Stream.empty()
+                : jdbc
+                        .sql(
+                                "SELECT k FROM unnest(?::uuid[]) k WHERE NOT EXISTS (SELECT 1 FROM council_round WHERE id = k AND status = 'OPEN')")
+                        .param(kept.toArray(UUID[]::new))
+                        .query(UUID.class)
+                        .list()
+                        .stream();
+        over.forEach(keys::destroy);
+    }
+}

@@ -1,0 +1,47 @@
+package org.hito.council.rule;
+
+import java.time.LocalDate;
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a body is asked to choose among, fixed when it is asked.
+ *
+ * @param options known by their place, from 1
+ * @param places how many are chosen, and how many a ballot may mark
+ * @param chairFrom first day on which the seat that is chosen chairs the body, or null where nothing follows by itself
+ */
+public record Choice(List<Option> options, int places, ChosenBy by, Tie tie, @Nullable LocalDate chairFrom) {
+
+    public static final int MOST_OPTIONS = 30;
+
+    /** @param seat of a candidate who sits in the body, or null */
+    public record Option(String name, @Nullable String note, @Nullable UUID seat) {}
+
+    public Choice {
+        options = List.copyOf(options);
+        if (places < 1 || places >= options.size() || options.size() > MOST_OPTIONS) {
+            throw new IllegalArgumentException("Cannot choose " + places + " among " + options.size());
+        }
+    }
+
+    public Option option(int number) {
+        return options.get(number - 1);
+    }
+
+    public boolean has(int number) {
+        return number >= 1 && number <= options.size();
+    }
+
+    public List<String> names(Collection<Integer> numbers) {
+        return numbers.stream().map(it -> option(it).name()).toList();
+    }
+
+    /** The same in one line. */
+    public String named(Collection<Integer> numbers) {
+        return names(numbers).stream().collect(Collectors.joining("; "));
+    }
+}

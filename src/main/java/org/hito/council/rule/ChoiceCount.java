@@ -1,0 +1,114 @@
+package org.hito.council.rule;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.hito.council.rule.ChoicePolicy.Marks;
+import org.hito.council.rule.ChoicePolicy.Result;
+
+/**
+ * A choice counted at one moment. Every ballot may change who is chosen, so a round on it never closes before all have voted or time
+ * is up.
+ *
+ * @param tally the same in the terms of any round: approved if something was chosen, else returned
+ */
+public record ChoiceCount(Choice choice, Result result, Tally tally) {
+
+    private static final ChoicePolicy POLICY = new ChoicePolicy();
+
+    /** @param counted the ballots counted by the rule of the body, with a marked one in favour and a blank one as an abstention */
+    public static ChoiceCount of(Choice choice, CouncilRule rule, Tally counted, Collection<Marks> ballots) {
+        int base =
+                switch (rule.thresholdOf()) {
+                    case SEATS -> counted.seats();
+                    case PRESENT -> counted.present();
+                    case CAST -> counted.valid();
+                };
+        Result result = POLICY.count(choice, rule.threshold(), base, ballots);
+        return new ChoiceCount(choice, result, told(choice, result, counted));
+    }
+
+    private static Tally told(Choice choice, Result result, Tally counted) {
+        List<Reason> reasons = new ArrayList<>(counted.reasons().subList(0, 1));
+        if (counted.cast() > 0) {
+            reasons.add(Reason.of("council.choice.so-far", votes(choice, result)));
+        }
+        if (counted.quorum()) {
+            reasons.add(
+                    result.chosen().isEmpty()
+                            ? Reason.of("council.choice.now.none")
+                            : Reason.of("council.choice.now", choice.named(result.chosen())));
+        }
+        return new Tally(
+                counted.seats(),
+                counted.present(),
+                counted.cast(),
+                counted.valid(),
+                counted.votes(),
+                counted.quorumNeeded(),
+                counted.byPresence(),
+                counted.quorum(),
+                counted.quorumPossible(),
+                counted.quorum() ? result.chosen().isEmpty() ? Outcome.RETURNED : Outcome.APPROVED : null,
+                counted.quorum() && counted.uncast() == 0,
+                List.of(),
+                List.copyOf(reasons));
+    }
+
+    /** Names of what is chosen with a quorum, the most voted first. */
+    public List<String> chosen() {
+        return tally.outcome() == Outcome.APPROVED ? choice.names(result.chosen()) : List.of();
+    }
+
+    /**
+     * Who was elected to the chair of the body.
+     *
+     * @param from first day: the one that the question named, and never before the day after the decision
+     */
+    public record Chair(UUID seat, String name, LocalDate from) {}
+
+    /** Empty where nobody was chosen, or what was chosen is not who chairs. */
+    public Optional<Chair> chair(LocalDate decided) {
+        LocalDate named = choice.chairFrom();
+        if (named == null || tally.outcome() != Outcome.APPROVED) {
+            return Optional.empty();
+        }
+        Choice.Option elected = choice.option(result.chosen().get(0));
+        LocalDate first = decided.plusDays(1);
+        return Optional.ofNullable(elected.seat())
+                .map(it -> new Chair(it, elected.name(), named.isBefore(first) ? first : named));
+    }
+
+    public boolean isChosen(int option) {
+        return tally.outcome() == Outcome.APPROVED && result.chosen().contains(option);
+    }
+
+    /** The sentences of a round that closes with this count. */
+    public List<Reason> verdict() {
+        if (tally.outcome() == null) {
+            return tally.verdict();
+        }
+        List<Reason> reasons = new ArrayList<>();
+        reasons.add(
+                result.chosen().isEmpty()
+                        ? Reason.of("council.choice.none")
+                        : Reason.of("council.choice.chosen", choice.named(result.chosen())));
+        if (!result.tied().isEmpty()) {
+            reasons.add(Reason.of("council.choice.tied", choice.named(result.tied())));
+        }
+        reasons.add(
+                Reason.of("council.choice.votes", votes(choice, result), tally.count(Vote.ABSTAIN), tally.uncast()));
+        return reasons;
+    }
+
+    private static String votes(Choice choice, Result result) {
+        return IntStream.rangeClosed(1, result.votes().size())
+                .mapToObj(it -> choice.option(it).name() + " " + result.votes().get(it - 1))
+                .collect(Collectors.joining("; "));
+    }
+}

@@ -1,0 +1,75 @@
+package org.hito.council.rule;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Counts marks and says who is chosen. A quorum is asked elsewhere, by the same rule as for any other vote. */
+public final class ChoicePolicy {
+
+    /**
+     * A ballot.
+     *
+     * @param options the numbers that it marks; none in a blank one
+     * @param chair it is that of the chair
+     */
+    public record Marks(Set<Integer> options, boolean chair) {}
+
+    /**
+     * @param votes of each option, in their order
+     * @param chosen numbers of the options chosen, the most voted first
+     * @param tied numbers of those that equal votes keep from a place
+     */
+    public record Result(List<Integer> votes, List<Integer> chosen, List<Integer> tied) {}
+
+    /**
+     * @param majority what the rule of the body asks for
+     * @param base what it is a share of
+     */
+    public Result count(Choice choice, Measure majority, int base, Collection<Marks> ballots) {
+        List<Integer> votes = IntStream.rangeClosed(1, choice.options().size())
+                .map(option -> (int) ballots.stream()
+                        .filter(it -> it.options().contains(option))
+                        .count())
+                .boxed()
+                .toList();
+        List<Integer> able = IntStream.rangeClosed(1, votes.size())
+                .filter(it -> votes.get(it - 1) > 0)
+                .filter(it -> choice.by() == ChosenBy.MOST_VOTES || majority.isMetBy(votes.get(it - 1), base))
+                .boxed()
+                .sorted(Comparator.comparing((Integer it) -> votes.get(it - 1)).reversed())
+                .toList();
+        List<Integer> chosen = new ArrayList<>();
+        while (chosen.size() < able.size()) {
+            int most = votes.get(able.get(chosen.size()) - 1);
+            List<Integer> equal =
+                    able.stream().filter(it -> votes.get(it - 1) == most).toList();
+            int left = choice.places() - chosen.size();
+            if (equal.size() > left) {
+                List<Integer> broken = left > 0 && choice.tie() == Tie.CHAIR ? ofChair(equal, ballots) : List.of();
+                boolean fits = broken.size() <= left;
+                chosen.addAll(fits ? broken : List.of());
+                return new Result(
+                        votes,
+                        List.copyOf(chosen),
+                        left == 0 || chosen.size() == choice.places()
+                                ? List.of()
+                                : equal.stream()
+                                        .filter(it -> !chosen.contains(it))
+                                        .toList());
+            }
+            chosen.addAll(equal);
+        }
+        return new Result(votes, List.copyOf(chosen), List.of());
+    }
+
+    private static List<Integer> ofChair(List<Integer> equal, Collection<Marks> ballots) {
+        return equal.stream()
+                .filter(option -> ballots.stream()
+                        .anyMatch(it -> it.chair() && it.options().contains(option)))
+                .toList();
+    }
+}

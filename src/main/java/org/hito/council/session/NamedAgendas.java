@@ -1,0 +1,83 @@
+package org.hito.council.session;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.audit.Stream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.council.session.UsualAgendas.UsualAgenda;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Agendas that a body uses for other sessions than its usual ones. Whoever may convene it may change them. */
+@Component
+public class NamedAgendas {
+
+    public record NamedAgenda(UUID id, UUID body, String name, UsualAgenda agenda) {}
+
+    private final JdbcClient jdbc;
+    private final JsonMapper json;
+    private final Trail trail;
+
+    NamedAgendas(JdbcClient jdbc, JsonMapper json, Trail trail) {
+        this.jdbc = jdbc;
+        this.json = json;
+        this.trail = trail;
+    }
+
+    /** By name. */
+    public List<NamedAgenda> of(UUID body) {
+        return jdbc.sql("SELECT * FROM council_named_agenda WHERE body = ? ORDER BY lower(name), id")
+                .param(body)
+                .query((row, n) -> agenda(row))
+                .list();
+    }
+
+    public Optional<NamedAgenda> find(UUID id) {
+        return jdbc.sql("SELECT * FROM council_named_agenda WHERE id = ?")
+                .param(id)
+                .query((row, n) -> agenda(row))
+                .optional();
+    }
+
+    private NamedAgenda agenda(ResultSet row) throws SQLException {
+        return new NamedAgenda(
+                row.getObject("id", UUID.class),
+                row.getObject("body", UUID.class),
+                row.getString("name"),
+                new UsualAgenda(json.readTree(row.getString("points")), row.getBoolean("any_other")));
+    }
+
+    /** Takes the place of the one that is called so. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void keep(UUID body, String name, UsualAgenda agenda) {
+        jdbc.sql(
+                        """
+                        INSERT INTO council_named_agenda (id, body, name, points, any_other) VALUES (?, ?, ?, ?, ?)
+                        ON CONFLICT (body, name) DO UPDATE SET points = EXCLUDED.points, any_other = EXCLUDED.any_other
+                        """)
+                .params(UUID.randomUUID(), body, name, json.writeValueAsString(agenda.points()), agenda.anyOther())
+                .update();
+        record("council.named-agenda-kept", body, name);
+    }
+
+    @Transactional
+    public void remove(NamedAgenda agenda) {
+        jdbc.sql("DELETE FROM council_named_agenda WHERE id = ?")
+                .param(agenda.id())
+                .update();
+        record("council.named-agenda-removed", agenda.body(), agenda.name());
+    }
+
+    private void record(String event, UUID body, String name) {
+        trail.record(TrailEntry.of(Stream.body(body), event)
+                .with("body", body.toString())
+                .with("name", name));
+    }
+}

@@ -1,0 +1,98 @@
+package org.hito.council.session;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.council.round.PhonedVotes;
+import org.hito.council.round.PhonedVotes.PhonedVote;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundAccess;
+import org.hito.council.round.RoundStanding;
+import org.hito.council.round.RoundStandings;
+import org.hito.council.rule.Vote;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Votes by phone on an open round as its reader may see them; for pages as {@code @phoned}. */
+@Component("phoned")
+public class PhonedVotesOfRound {
+
+    /**
+     * @param name of the member
+     * @param vote for the member and whoever wrote it down; null for everybody else
+     * @param may object, if the reader may
+     */
+    public record Phoned(
+            UUID seat,
+            String name,
+            @Nullable Vote vote,
+            @Nullable String grounds,
+            String writtenBy,
+            Instant at,
+            boolean objected,
+            List<String> may) {}
+
+    private final PhonedVotes votes;
+    private final RoundAccess access;
+    private final RoundStandings standings;
+    private final ObjectToVote object;
+    private final People people;
+
+    PhonedVotesOfRound(
+            PhonedVotes votes, RoundAccess access, RoundStandings standings, ObjectToVote object, People people) {
+        this.votes = votes;
+        this.access = access;
+        this.standings = standings;
+        this.object = object;
+        this.people = people;
+    }
+
+    /** While the round is open; then they are ballots, or nothing. */
+    public List<Phoned> of(UUID id) {
+        Round round = access.visible(id);
+        return round.open() ? views(round, votes.of(id)) : List.of();
+    }
+
+    /** Those that became ballots when the round closed, which were not cast by their members. */
+    public List<Phoned> counted(UUID id) {
+        Round round = access.visible(id);
+        return views(round, votes.counted(round));
+    }
+
+    private List<Phoned> views(Round round, List<PhonedVote> all) {
+        if (all.isEmpty()) {
+            return List.of();
+        }
+        RoundStanding reader = standings.of(round);
+        Map<UUID, PersonView> names = people.all(all.stream()
+                .flatMap(it -> Stream.of(it.person(), it.writtenBy()))
+                .collect(Collectors.toSet()));
+        return all.stream().map(it -> view(it, round, reader, names)).toList();
+    }
+
+    private Phoned view(PhonedVote vote, Round round, RoundStanding reader, Map<UUID, PersonView> names) {
+        boolean mine = vote.person().equals(reader.person());
+        boolean told = mine || vote.writtenBy().equals(reader.person());
+        return new Phoned(
+                vote.seat(),
+                name(vote.person(), names),
+                told ? vote.vote() : null,
+                told ? vote.grounds() : null,
+                name(vote.writtenBy(), names),
+                vote.at(),
+                vote.objection() != null,
+                mine && object.leave(round, reader).isGiven() ? List.of("object") : List.of());
+    }
+
+    private static String name(UUID person, Map<UUID, PersonView> names) {
+        return Optional.ofNullable(names.get(person))
+                .map(PersonView::displayName)
+                .orElse("");
+    }
+}

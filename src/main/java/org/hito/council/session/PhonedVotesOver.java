@@ -1,0 +1,43 @@
+package org.hito.council.session;
+
+import java.util.Map;
+import java.util.UUID;
+import org.hito.council.round.RoundAdjourned;
+import org.hito.council.round.RoundClosed;
+import org.hito.council.round.RoundLapsed;
+import org.hito.workflow.task.Notices;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Nobody is told any more to look at a vote by phone once its round has ended, which may be long before its last day. */
+@Component
+@Transactional(propagation = Propagation.MANDATORY)
+public class PhonedVotesOver {
+
+    private final Notices notices;
+
+    PhonedVotesOver(Notices notices) {
+        this.notices = notices;
+    }
+
+    @EventListener
+    public void on(RoundClosed event) {
+        over(event.round());
+    }
+
+    @EventListener
+    public void on(RoundLapsed event) {
+        over(event.round());
+    }
+
+    @EventListener
+    public void on(RoundAdjourned event) {
+        over(event.round());
+    }
+
+    private void over(UUID round) {
+        notices.withdraw(WriteDownVote.TOLD, null, Map.of("path", "/rounds/" + round));
+    }
+}

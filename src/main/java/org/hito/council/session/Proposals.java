@@ -1,0 +1,89 @@
+package org.hito.council.session;
+
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.council.round.RoundClosed;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.platform.Rows;
+import org.springframework.context.event.EventListener;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** What is proposed and not taken yet. */
+@Component
+public class Proposals {
+
+    private record Row(UUID item, UUID person, Instant at) {}
+
+    private static final Rows<Row> ROW = Rows.of(Row.class);
+
+    private final JdbcClient jdbc;
+    private final People people;
+
+    Proposals(JdbcClient jdbc, People people) {
+        this.jdbc = jdbc;
+        this.people = people;
+    }
+
+    /** By matter. */
+    Map<UUID, Proposal> of(Collection<UUID> items) {
+        List<Row> rows = items.isEmpty()
+                ? List.of()
+                : jdbc.sql("SELECT * FROM council_agenda_proposal WHERE item = ANY (?)")
+                        .param(items.toArray(UUID[]::new))
+                        .query(ROW)
+                        .list();
+        Map<UUID, PersonView> known = people.all(rows.stream().map(Row::person).collect(Collectors.toSet()));
+        return rows.stream()
+                .collect(Collectors.toMap(
+                        Row::item,
+                        it -> new Proposal(
+                                it.item(),
+                                it.person(),
+                                Optional.ofNullable(known.get(it.person()))
+                                        .map(PersonView::displayName)
+                                        .orElse(""),
+                                it.at())));
+    }
+
+    /** Bodies for whose next agenda something is proposed. */
+    public List<UUID> bodies() {
+        return jdbc.sql(
+                        "SELECT DISTINCT i.body FROM council_agenda_proposal p JOIN council_item i ON i.id = p.item ORDER BY i.body")
+                .query(UUID.class)
+                .list();
+    }
+
+    /** False where somebody was faster. */
+    boolean add(UUID item, UUID person, Instant at) {
+        return jdbc.sql(
+                                "INSERT INTO council_agenda_proposal (item, person, at) VALUES (?, ?, ?) ON CONFLICT DO NOTHING")
+                        .params(item, person, Timestamp.from(at))
+                        .update()
+                == 1;
+    }
+
+    /** They stand on an agenda now. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void taken(Collection<UUID> items) {
+        jdbc.sql("DELETE FROM council_agenda_proposal WHERE item = ANY (?)")
+                .param(items.toArray(UUID[]::new))
+                .update();
+    }
+
+    /** A written vote was faster than the next session. */
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(RoundClosed event) {
+        taken(List.of(event.item()));
+    }
+}

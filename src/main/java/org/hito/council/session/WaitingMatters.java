@@ -1,0 +1,61 @@
+package org.hito.council.session;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.council.round.AgendaItems;
+import org.hito.council.round.AgendaItems.Titled;
+import org.hito.form.FormOption;
+import org.hito.workflow.task.TaskForms.Handed;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** What waits for the agenda of a body, as a form offers it. */
+@Component
+public class WaitingMatters {
+
+    /** Ours: more than any session takes up. */
+    private static final int ON_PAGE = 100;
+
+    private final AgendaItems items;
+    private final Proposals proposals;
+    private final MessageSource texts;
+
+    WaitingMatters(AgendaItems items, Proposals proposals, MessageSource texts) {
+        this.items = items;
+        this.proposals = proposals;
+        this.texts = texts;
+    }
+
+    /** Oldest first. */
+    public List<Titled> of(UUID body) {
+        return items.titles(body);
+    }
+
+    /** Each with who wants it on the agenda, if anybody does. */
+    public List<FormOption> options(List<Titled> waiting) {
+        Map<UUID, Proposal> proposed =
+                proposals.of(waiting.stream().map(Titled::id).toList());
+        return waiting.stream()
+                .map(it -> new FormOption(it.id().toString(), said(it, proposed)))
+                .toList();
+    }
+
+    private String said(Titled item, Map<UUID, Proposal> proposed) {
+        Proposal proposal = proposed.get(item.id());
+        return proposal == null ? item.title() : text("council.agenda.proposed-item", item.title(), proposal.name());
+    }
+
+    /** A page offers the oldest in that field, and says how many wait. */
+    public Handed onPage(Handed form, String field) {
+        int waiting = form.schema().field(field).map(it -> it.options().size()).orElse(0);
+        return waiting <= ON_PAGE
+                ? form
+                : form.offeringFirst(field, ON_PAGE, text("council.session.more-waiting", ON_PAGE, waiting));
+    }
+
+    private String text(String key, Object... args) {
+        return texts.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

@@ -1,0 +1,28 @@
+package org.hito.dashboard;
+
+import org.hito.initiative.InitiativeList;
+import org.hito.initiative.Phase;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.WorkingDays;
+import org.springframework.stereotype.Component;
+
+/** By how many working days an initiative is late, counted from the planned day of its running phase. */
+@Component
+public class Delay {
+
+    private final CommunityCalendar calendar;
+    private final WorkingDays days;
+
+    Delay(CommunityCalendar calendar, WorkingDays days) {
+        this.calendar = calendar;
+        this.days = days;
+    }
+
+    /** 0 where it is in time, and while it rests. */
+    public int of(InitiativeList.Row it) {
+        Phase phase = it.phase();
+        return phase == null || !it.late()
+                ? 0
+                : days.late(it.milestones().get(phase.ordinal()).planned(), calendar.today());
+    }
+}

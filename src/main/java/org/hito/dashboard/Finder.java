@@ -1,0 +1,90 @@
+package org.hito.dashboard;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundList;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeList;
+import org.hito.initiative.Initiatives;
+import org.hito.organisation.register.ActorSearch;
+import org.hito.platform.Cursor;
+import org.hito.platform.PlainName;
+import org.hito.platform.SearchWords;
+import org.springframework.stereotype.Component;
+
+/** Looks for initiatives, actors and decisions by name or reference, among those that the acting person sees. */
+@Component
+public class Finder {
+
+    private static final int EACH = 20;
+
+    public record FoundActor(String name, Initiative initiative) {}
+
+    public record Found(List<InitiativeList.Row> initiatives, List<FoundActor> actors, List<Round> decisions) {
+        public boolean isEmpty() {
+            return initiatives.isEmpty() && actors.isEmpty() && decisions.isEmpty();
+        }
+    }
+
+    private final InitiativeList list;
+    private final Initiatives initiatives;
+    private final ActorSearch actors;
+    private final RoundList items;
+
+    Finder(InitiativeList list, Initiatives initiatives, ActorSearch actors, RoundList items) {
+        this.list = list;
+        this.initiatives = initiatives;
+        this.actors = actors;
+        this.items = items;
+    }
+
+    public Found find(String text) {
+        if (SearchWords.patterns(text).length == 0) {
+            return new Found(List.of(), List.of(), List.of());
+        }
+        List<ActorSearch.Found> found = actors.find(text, EACH);
+        Map<UUID, Initiative> of =
+                initiatives
+                        .all(found.stream()
+                                .map(ActorSearch.Found::initiative)
+                                .distinct()
+                                .toList())
+                        .stream()
+                        .collect(Collectors.toMap(Initiative::id, Function.identity()));
+        return new Found(
+                initiatives(text),
+                found.stream()
+                        .flatMap(it -> Stream.ofNullable(of.get(it.initiative()))
+                                .map(initiative -> new FoundActor(it.name(), initiative)))
+                        .toList(),
+                items.find(text, EACH));
+    }
+
+    /** Those whose name begins with the text first: where thousands hold a word, the wanted one would be far behind. */
+    private List<InitiativeList.Row> initiatives(String text) {
+        InitiativeList.Filter filter = new InitiativeList.Filter(null, null, text, false, false);
+        String begin = PlainName.of(text);
+        Predicate<InitiativeList.Row> begins = it -> PlainName.of(it.name()).startsWith(begin);
+        List<InitiativeList.Row> first = list.page(filter, null, EACH).items();
+        // the list goes by name, and from the text on come those that begin with it
+        String there =
+                Cursor.of(text.strip().toLowerCase(Locale.ROOT), new UUID(0, 0)).encoded();
+        List<InitiativeList.Row> further =
+                first.size() < EACH ? List.of() : list.page(filter, there, EACH).items();
+        return Stream.of(
+                        first.stream().filter(begins),
+                        further.stream().filter(begins),
+                        first.stream().filter(begins.negate()))
+                .flatMap(Function.identity())
+                .distinct()
+                .limit(EACH)
+                .toList();
+    }
+}

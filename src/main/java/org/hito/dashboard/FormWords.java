@@ -1,0 +1,80 @@
+package org.hito.dashboard;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.hito.form.FormField;
+import org.hito.form.FormSchema;
+import org.hito.platform.SearchWords;
+import org.hito.workflow.task.FormTextSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.io.Resource;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+import org.springframework.stereotype.Component;
+
+/** What forms are called, and what their choices say: records keep both by their keys. */
+@Component
+public class FormWords {
+
+    private static final String ALL = "classpath*:forms/*/*.form";
+
+    /** @param choices by the key of their field and their own */
+    private record Words(Map<String, String> titles, Map<String, String> choices) {}
+
+    private final FormTextSource texts;
+    private final Map<Locale, Words> words = new ConcurrentHashMap<>();
+
+    FormWords(FormTextSource texts) {
+        this.texts = texts;
+    }
+
+    Optional<String> title(String form) {
+        return Optional.ofNullable(words().titles.get(form));
+    }
+
+    /** Ids of those whose title has this word, in small letters and without accents. */
+    public List<String> called(String word) {
+        return words().titles.entrySet().stream()
+                .filter(it -> SearchWords.plain(it.getValue()).contains(word))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    Optional<String> choice(String field, String value) {
+        return Optional.ofNullable(words().choices.get(field + "." + value));
+    }
+
+    private Words words() {
+        return words.computeIfAbsent(LocaleContextHolder.getLocale(), this::read);
+    }
+
+    private Words read(Locale locale) {
+        Words read = new Words(new HashMap<>(), new HashMap<>());
+        try {
+            for (Resource file : new PathMatchingResourcePatternResolver().getResources(ALL)) {
+                String path = file.getURL().getPath();
+                String module = path.replaceFirst(".*/forms/([^/]+)/.*", "$1");
+                FormSchema form = FormSchema.read(path, file.getContentAsString(StandardCharsets.UTF_8))
+                        .localised(texts.of(module, locale));
+                read.titles.put(form.id(), form.title());
+                add(form.fields(), read);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return read;
+    }
+
+    private static void add(List<FormField> fields, Words read) {
+        fields.forEach(field -> {
+            field.options().forEach(it -> read.choices.putIfAbsent(field.key() + "." + it.value(), it.label()));
+            add(field.children(), read);
+        });
+    }
+}

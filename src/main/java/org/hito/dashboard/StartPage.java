@@ -1,0 +1,215 @@
+package org.hito.dashboard;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.audit.History;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundList;
+import org.hito.council.round.RoundStatus;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeList;
+import org.hito.initiative.Team;
+import org.hito.initiative.TeamRole;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.hito.project.register.ProjectAccess;
+import org.hito.project.register.Projects;
+import org.hito.project.register.WorkingGroup;
+import org.hito.workflow.task.Awaited;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.task.Notices;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** What stands on the start page of the acting person: what waits first, then what belongs to each of their roles. */
+@Component
+public class StartPage {
+
+    private static final int TASKS = 5;
+    private static final int LINES = 8;
+    private static final int ENTRIES = 8;
+    private static final int DECIDED = 3;
+
+    /** Ours: more than a member has before a council at a time. */
+    private static final int VOTES = 20;
+
+    private static final Duration NEWS = Duration.ofDays(14);
+
+    /** An open round and whether the reader has voted, may not vote, or is awaited. */
+    public record Vote(Round round, Standing standing) {}
+
+    public enum Standing {
+        AWAITED,
+        VOTED,
+        RECUSED
+    }
+
+    /** A working group of the reader. @param projects names of those that it carries */
+    public record Group(UUID id, String theme, List<String> projects) {}
+
+    /** What an auditor sees first. */
+    public record AuditDesk(List<Round> decisions, List<InitiativeHistory.Told> entries) {}
+
+    /** @param trailOpen the application could change the trail: both database roles are the same */
+    public record AdminDesk(boolean trailOpen) {}
+
+    /**
+     * The parts of the page; a null part is not for the reader.
+     *
+     * @param awaited what waits and is no task
+     * @param mine initiatives to whose team the reader belongs, the latest first
+     * @param others how many more of them there are
+     * @param directed those of them that the reader directs
+     * @param decided what councils decided about these initiatives in the last days
+     * @param before what is or was before the reader's bodies, for those who belong to no team
+     */
+    public record Desk(
+            PersonView person,
+            PageOf<MyTasks.TaskView> tasks,
+            List<Notices.Notice> notices,
+            List<AwaitedAct> awaited,
+            List<InitiativeList.Row> mine,
+            int others,
+            Set<UUID> directed,
+            List<Round> decided,
+            List<InitiativeList.Row> before,
+            @Nullable List<Vote> votes,
+            PageOf<Group> groups,
+            @Nullable AuditDesk audit,
+            @Nullable AdminDesk admin) {
+
+        /** A vote of the reader is missing now, which stands before everything else. */
+        public boolean asked() {
+            return votes != null && votes.stream().anyMatch(it -> it.standing() == Standing.AWAITED);
+        }
+    }
+
+    private final People people;
+    private final MyTasks tasks;
+    private final Notices notices;
+    private final Awaited awaited;
+    private final InitiativeList initiatives;
+    private final Team team;
+    private final InitiativeAccess access;
+    private final RoundList rounds;
+    private final ProjectAccess projectAccess;
+    private final Projects projects;
+    private final History history;
+    private final InitiativeHistory sentences;
+    private final JdbcClient jdbc;
+    private final Clock clock;
+
+    StartPage(
+            People people,
+            MyTasks tasks,
+            Notices notices,
+            Awaited awaited,
+            InitiativeList initiatives,
+            Team team,
+            InitiativeAccess access,
+            RoundList rounds,
+            ProjectAccess projectAccess,
+            Projects projects,
+            History history,
+            InitiativeHistory sentences,
+            JdbcClient jdbc,
+            Clock clock) {
+        this.people = people;
+        this.tasks = tasks;
+        this.notices = notices;
+        this.awaited = awaited;
+        this.initiatives = initiatives;
+        this.team = team;
+        this.access = access;
+        this.rounds = rounds;
+        this.projectAccess = projectAccess;
+        this.projects = projects;
+        this.history = history;
+        this.sentences = sentences;
+        this.jdbc = jdbc;
+        this.clock = clock;
+    }
+
+    public Desk desk() {
+        PersonView person = people.current();
+        boolean audits = person.has(Role.AUDITOR);
+        List<Vote> votes = votes(person);
+        List<InitiativeList.Row> mine = initiatives.latestOfMine(LINES);
+        return new Desk(
+                person,
+                tasks.page(null, MyTasks.Scope.BOTH, null, TASKS),
+                notices.mine(TASKS),
+                awaited.mine(),
+                mine,
+                mine.size() < LINES ? 0 : initiatives.countOfMine(PageLimit.MAX) - LINES,
+                directed(person, mine),
+                mine.isEmpty()
+                        ? List.of()
+                        : rounds.decidedInMine(clock.instant().minus(NEWS), DECIDED),
+                votes != null && mine.isEmpty() ? initiatives.first(LINES) : List.of(),
+                votes,
+                groups(),
+                audits ? audit() : null,
+                person.has(Role.ADMINISTRATOR) || audits ? new AdminDesk(trailOpen()) : null);
+    }
+
+    private Set<UUID> directed(PersonView person, List<InitiativeList.Row> mine) {
+        return team
+                .membershipsOf(
+                        person.id(), mine.stream().map(InitiativeList.Row::id).toList())
+                .stream()
+                .filter(it -> it.role() == TeamRole.DIRECTOR)
+                .map(Team.Member::initiative)
+                .collect(Collectors.toSet());
+    }
+
+    private @Nullable List<Vote> votes(PersonView person) {
+        Set<UUID> bodies = access.bodiesOf(person.id());
+        if (bodies.isEmpty()) {
+            return null;
+        }
+        return rounds.openTo(person.id(), VOTES).stream()
+                .flatMap(round -> round
+                        .seatOf(person.id())
+                        .map(seat -> new Vote(
+                                round,
+                                seat.recused() ? Standing.RECUSED : seat.voted() ? Standing.VOTED : Standing.AWAITED))
+                        .stream())
+                .sorted(java.util.Comparator.comparing(Vote::standing)
+                        .thenComparing(it -> it.round().deadline()))
+                .toList();
+    }
+
+    private PageOf<Group> groups() {
+        return projectAccess.myGroups(null, LINES).with(groups -> {
+            Map<UUID, List<String>> carried =
+                    projects.ofGroups(groups.stream().map(WorkingGroup::id).toList());
+            return groups.stream()
+                    .map(it -> new Group(it.id(), it.theme(), carried.getOrDefault(it.id(), List.of())))
+                    .toList();
+        });
+    }
+
+    private AuditDesk audit() {
+        return new AuditDesk(
+                rounds.page(new RoundList.Filter(null, null, RoundStatus.CLOSED), null, TASKS)
+                        .items(),
+                sentences.told(history.newest(ENTRIES)));
+    }
+
+    private boolean trailOpen() {
+        return jdbc.sql("SELECT has_table_privilege('audit_entry', 'UPDATE')")
+                .query(Boolean.class)
+                .single();
+    }
+}

@@ -1,0 +1,49 @@
+package org.hito.dashboard;
+
+import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.council.advisory.Consultations;
+import org.hito.council.body.Bodies;
+import org.hito.council.condition.ConditionList;
+import org.hito.council.session.Session;
+import org.hito.council.session.SessionOfTask;
+import org.hito.organisation.enrolment.Enrolments;
+import org.hito.platform.web.Moments;
+import org.hito.workflow.task.TaskSubjects;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** What tasks are about whose name is the same for every condition, firm, question and session. */
+@Configuration(proxyBeanMethods = false)
+class SubjectsOfTasks {
+
+    @Bean
+    TaskSubjects conditionsOfTasks(ConditionList conditions) {
+        return TaskSubjects.together("condition-follow-up", conditions::texts);
+    }
+
+    @Bean
+    TaskSubjects questionsOfTasks(Consultations consultations) {
+        return TaskSubjects.together("advisory-opinion", consultations::titles);
+    }
+
+    @Bean
+    TaskSubjects firmsOfTasks(Enrolments enrolments) {
+        return TaskSubjects.together("firm-enrolment", enrolments::firms);
+    }
+
+    @Bean
+    TaskSubjects sessionsOfTasks(SessionOfTask sessions, Bodies bodies, Moments moments) {
+        return TaskSubjects.together("council-session", ids -> {
+            List<Session> all = sessions.all(ids);
+            Map<UUID, String> names =
+                    bodies.names(all.stream().map(Session::body).collect(toSet()));
+            return all.stream()
+                    .collect(toMap(Session::id, it -> names.get(it.body()) + ", " + moments.moment(it.planned())));
+        });
+    }
+}

@@ -1,0 +1,88 @@
+package org.hito.dashboard.calendar;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import net.fortuna.ical4j.data.CalendarOutputter;
+import net.fortuna.ical4j.model.Calendar;
+import net.fortuna.ical4j.model.component.VEvent;
+import net.fortuna.ical4j.model.property.DtEnd;
+import net.fortuna.ical4j.model.property.DtStamp;
+import net.fortuna.ical4j.model.property.DtStart;
+import net.fortuna.ical4j.model.property.ProdId;
+import net.fortuna.ical4j.model.property.Summary;
+import net.fortuna.ical4j.model.property.Uid;
+import net.fortuna.ical4j.model.property.Url;
+import net.fortuna.ical4j.model.property.XProperty;
+import net.fortuna.ical4j.model.property.immutable.ImmutableTransp;
+import net.fortuna.ical4j.model.property.immutable.ImmutableVersion;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CommunityProfile;
+import org.springframework.stereotype.Component;
+
+/** The days of the acting person as an iCalendar file (RFC 5545), which calendars read again by themselves. */
+@Component
+public class CalendarFeed {
+
+    private static final int DAYS_BACK = 31;
+    private static final int MONTHS_AHEAD = 18;
+    /** Something that is due at a moment stands there with some length, or calendars show nothing of it. */
+    private static final Duration SEEN = Duration.ofMinutes(15);
+
+    private final DaysAhead days;
+    private final CommunityCalendar calendar;
+    private final Clock clock;
+    private final CommunityProfile community;
+
+    CalendarFeed(DaysAhead days, CommunityCalendar calendar, Clock clock, CommunityProfile community) {
+        this.days = days;
+        this.calendar = calendar;
+        this.clock = clock;
+        this.community = community;
+    }
+
+    /** @param root where links lead, without a slash at its end */
+    public String file(String root) {
+        LocalDate today = calendar.today();
+        List<Dated> all = days.between(today.minusDays(DAYS_BACK), today.plusMonths(MONTHS_AHEAD));
+        Calendar file = new Calendar();
+        file.add(new ProdId("-//Hito//calendar//ES"));
+        file.add(ImmutableVersion.VERSION_2_0);
+        file.add(new XProperty("X-WR-CALNAME", "Hito · " + community.name()));
+        all.forEach(it -> file.add(event(it, root)));
+        StringWriter text = new StringWriter();
+        try {
+            // a calendar without any entry is one too
+            new CalendarOutputter(false).output(file, text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.toString();
+    }
+
+    private VEvent event(Dated it, String root) {
+        VEvent event = new VEvent(false);
+        event.add(new Uid(it.id() + "@hito"));
+        event.add(new DtStamp(clock.instant()));
+        if (it.at() == null) {
+            event.add(new DtStart<>(it.day()));
+        } else if (it.until() == null) {
+            event.add(new DtStart<>(it.at().minus(SEEN)));
+            event.add(new DtEnd<>(it.at()));
+        } else {
+            event.add(new DtStart<>(it.at()));
+            event.add(new DtEnd<>(it.until()));
+        }
+        event.add(new Summary(days.said(it)));
+        event.add(new Url(URI.create(root + it.path())));
+        if (it.until() == null) {
+            event.add(ImmutableTransp.TRANSPARENT);
+        }
+        return event;
+    }
+}

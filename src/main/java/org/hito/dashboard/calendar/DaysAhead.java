@@ -1,0 +1,140 @@
+package org.hito.dashboard.calendar;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.hito.council.condition.ConditionList;
+import org.hito.dashboard.calendar.Dated.Kind;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Cursor;
+import org.hito.platform.PageOf;
+import org.hito.workflow.task.MyTasks;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/** What has its day between two days, as far as the acting person sees it. */
+@Component
+public class DaysAhead {
+
+    /** Votes and conditions stand there themselves; the tasks that they give would say it twice. */
+    private static final Set<String> TOLD = Set.of("vote-on-milestone", "choose-among", "meet-condition");
+
+    /** Ours: a month of somebody busy is read in one go. */
+    private static final int AT_ONCE = 1000;
+
+    private final MilestoneDays milestones;
+    private final QuestionDays questions;
+    private final CouncilDays councils;
+    private final ConditionList conditions;
+    private final PaymentDays payments;
+    private final EncounterDays encounters;
+    private final MyTasks tasks;
+    private final CommunityCalendar calendar;
+    private final MessageSource messages;
+
+    DaysAhead(
+            MilestoneDays milestones,
+            QuestionDays questions,
+            CouncilDays councils,
+            ConditionList conditions,
+            PaymentDays payments,
+            EncounterDays encounters,
+            MyTasks tasks,
+            CommunityCalendar calendar,
+            MessageSource messages) {
+        this.milestones = milestones;
+        this.questions = questions;
+        this.councils = councils;
+        this.conditions = conditions;
+        this.payments = payments;
+        this.encounters = encounters;
+        this.tasks = tasks;
+        this.calendar = calendar;
+        this.messages = messages;
+    }
+
+    /** Day by day, both days included. */
+    @Transactional(readOnly = true)
+    public List<Dated> between(LocalDate from, LocalDate to) {
+        return of(DaysAsked.whole(from, to), tasks(from, to));
+    }
+
+    /**
+     * The same for a page, which shows the beginning of each day: of its tasks no more than that many.
+     *
+     * @param most of the tasks of one day
+     */
+    @Transactional(readOnly = true)
+    public List<Dated> between(LocalDate from, LocalDate to, int most) {
+        List<Instant> days =
+                from.datesUntil(to.plusDays(2)).map(calendar::startOf).toList();
+        return of(
+                new DaysAsked(from, to, most),
+                tasks.ofDays(days, TOLD, most).stream().map(this::task));
+    }
+
+    private List<Dated> of(DaysAsked days, Stream<Dated> tasks) {
+        LocalDate from = days.from();
+        LocalDate to = days.to();
+        return Stream.of(
+                        milestones.of(days),
+                        questions.votes(days),
+                        councils.of(days),
+                        conditions(days),
+                        questions.reviews(days),
+                        payments.of(days),
+                        encounters.between(from, to),
+                        tasks)
+                .flatMap(it -> it)
+                .filter(it -> !it.day().isBefore(from) && !it.day().isAfter(to))
+                .sorted(Comparator.comparing(Dated::day)
+                        .thenComparing(Dated::at, Comparator.nullsFirst(Comparator.naturalOrder()))
+                        .thenComparing(Dated::kind)
+                        .thenComparing(Dated::title))
+                .toList();
+    }
+
+    private Stream<Dated> conditions(DaysAsked days) {
+        return conditions.pending(days.firsts(), days.lasts(), days.most()).stream()
+                .map(it -> whole(Kind.CONDITION, it.id().toString(), it.due(), it.text(), "/conditions/" + it.id()));
+    }
+
+    /** The list goes by day, so that it is read from the first day to the last. */
+    private Stream<Dated> tasks(LocalDate from, LocalDate to) {
+        String first = Cursor.of(calendar.startOf(from), "").encoded();
+        Instant end = calendar.startOf(to.plusDays(1));
+        return PageOf.all(after -> tasks.page(null, MyTasks.Scope.BOTH, after == null ? first : after, AT_ONCE))
+                .takeWhile(it -> it.due() != null && it.due().isBefore(end))
+                .filter(it -> !TOLD.contains(it.form()))
+                .map(this::task);
+    }
+
+    private Dated task(MyTasks.TaskView it) {
+        return by(
+                Kind.TASK,
+                "task-" + it.id(),
+                Objects.requireNonNull(it.due()),
+                it.about().isEmpty() ? it.name() : it.name() + ": " + it.about(),
+                "/tasks/" + it.id());
+    }
+
+    private Dated by(Kind kind, String id, Instant due, String title, String path) {
+        return new Dated(kind, id, calendar.dayOf(due), due, null, title, path, false);
+    }
+
+    private static Dated whole(Kind kind, String id, LocalDate day, String title, String path) {
+        return new Dated(kind, id, day, null, null, title, path, false);
+    }
+
+    /** What it is and its title, as one line. */
+    public String said(Dated it) {
+        return messages.getMessage(
+                "portfolio.calendar.said." + it.kind(), new Object[] {it.title()}, LocaleContextHolder.getLocale());
+    }
+}

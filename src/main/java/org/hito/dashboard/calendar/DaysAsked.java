@@ -1,0 +1,47 @@
+package org.hito.dashboard.calendar;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.hito.platform.CommunityCalendar;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+
+/**
+ * Which days are asked for: all that they have, in one span, or the beginning of each, a span a day.
+ *
+ * @param most of one kind in a span
+ */
+record DaysAsked(LocalDate from, LocalDate to, int most) {
+
+    private static final int ALL = Integer.MAX_VALUE;
+
+    /** As a table for statements: days and moments, the last moment not included. {@link #bind} fills it. */
+    static final String SPANS =
+            "unnest(:firsts::date[], :lasts::date[], :begins::timestamptz[], :ends::timestamptz[]) AS span (first, last, begins, ends)";
+
+    static DaysAsked whole(LocalDate from, LocalDate to) {
+        return new DaysAsked(from, to, ALL);
+    }
+
+    List<LocalDate> firsts() {
+        return most == ALL ? List.of(from) : from.datesUntil(to.plusDays(1)).toList();
+    }
+
+    List<LocalDate> lasts() {
+        return most == ALL ? List.of(to) : firsts();
+    }
+
+    StatementSpec bind(StatementSpec statement, CommunityCalendar calendar) {
+        return statement
+                .param("firsts", texts(firsts().stream(), it -> it))
+                .param("lasts", texts(lasts().stream(), it -> it))
+                .param("begins", texts(firsts().stream(), calendar::startOf))
+                .param("ends", texts(lasts().stream(), it -> calendar.startOf(it.plusDays(1))))
+                .param("most", most);
+    }
+
+    private static String[] texts(Stream<LocalDate> days, Function<LocalDate, Object> moment) {
+        return days.map(moment).map(Object::toString).toArray(String[]::new);
+    }
+}

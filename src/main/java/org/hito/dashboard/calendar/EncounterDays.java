@@ -1,0 +1,42 @@
+package org.hito.dashboard.calendar;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hito.dashboard.calendar.Dated.Kind;
+import org.hito.firms.encounter.Encounter;
+import org.hito.firms.encounter.EncounterStatus;
+import org.hito.firms.encounter.Encounters;
+import org.springframework.stereotype.Component;
+
+/** Every day of the encounters that the acting person organises with others. */
+@Component
+class EncounterDays {
+    private final Encounters encounters;
+
+    EncounterDays(Encounters encounters) {
+        this.encounters = encounters;
+    }
+
+    Stream<Dated> between(LocalDate from, LocalDate to) {
+        return encounters.organised(from, to).stream()
+                .filter(it -> it.status() != EncounterStatus.CALLED_OFF)
+                .flatMap(EncounterDays::days);
+    }
+
+    private static Stream<Dated> days(Encounter it) {
+        List<LocalDate> days =
+                it.firstDay().datesUntil(it.lastDay().plusDays(1)).toList();
+        return IntStream.range(0, days.size())
+                .mapToObj(n -> new Dated(
+                        Kind.ENCOUNTER,
+                        "encounter-" + it.id() + (n == 0 ? "" : "-" + n),
+                        days.get(n),
+                        null,
+                        null,
+                        it.name() + ", " + it.place(),
+                        "/encounters/" + it.id(),
+                        !it.open()));
+    }
+}

@@ -1,0 +1,66 @@
+package org.hito.dashboard.calendar;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.dashboard.calendar.Dated.Kind;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.Phase;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Milestones on the days for which they are planned, and approved ones on those of their decisions. */
+@Component
+class MilestoneDays {
+
+    /** Each half begins with an index of its own days. */
+    private static final String DAYS =
+            """
+            SELECT m.* FROM %1$s CROSS JOIN LATERAL (
+              (SELECT i.id AS initiative, i.name, m.phase, m.planned, NULL::timestamptz AS decided
+               FROM initiative_milestone m JOIN initiative i ON i.id = m.initiative
+               WHERE m.status NOT IN ('APPROVED', 'APPROVED_WITH_CONDITIONS') AND m.planned BETWEEN span.first AND span.last
+                 AND NOT m.brought_in AND i.status <> 'CLOSED' AND %2$s
+               ORDER BY m.planned, m.initiative LIMIT :most)
+              UNION ALL
+              (SELECT i.id, i.name, m.phase, m.planned, m.decided FROM initiative_milestone m JOIN initiative i ON i.id = m.initiative
+               WHERE m.status IN ('APPROVED', 'APPROVED_WITH_CONDITIONS') AND m.decided >= span.begins AND m.decided < span.ends
+                 AND NOT m.brought_in AND %2$s
+               ORDER BY m.decided, m.initiative LIMIT :most)) m
+            """
+                    .formatted(DaysAsked.SPANS, InitiativeAccess.SEEN);
+
+    /** @param decided null while it is not approved */
+    record Day(UUID initiative, String name, Phase phase, LocalDate planned, @Nullable Instant decided) {}
+
+    private final JdbcClient jdbc;
+    private final InitiativeAccess access;
+    private final CommunityCalendar calendar;
+
+    MilestoneDays(JdbcClient jdbc, InitiativeAccess access, CommunityCalendar calendar) {
+        this.jdbc = jdbc;
+        this.access = access;
+        this.calendar = calendar;
+    }
+
+    Stream<Dated> of(DaysAsked days) {
+        return days.bind(access.bind(jdbc.sql(DAYS)), calendar).query(Rows.of(Day.class)).list().stream()
+                .map(this::dated);
+    }
+
+    private Dated dated(Day it) {
+        return new Dated(
+                Kind.MILESTONE,
+                "milestone-" + it.initiative() + "-" + it.phase(),
+                it.decided() == null ? it.planned() : calendar.dayOf(it.decided()),
+                null,
+                null,
+                it.phase().milestone() + ": " + it.name(),
+                "/initiatives/" + it.initiative(),
+                it.decided() != null);
+    }
+}

@@ -1,0 +1,79 @@
+package org.hito.dashboard.calendar;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.council.item.ItemTitles;
+import org.hito.council.item.ReaderScope;
+import org.hito.dashboard.calendar.Dated.Kind;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Rows;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Until when councils vote in writing, and when they look at a decision again. */
+@Component
+class QuestionDays {
+
+    private static final String VOTES =
+            """
+            SELECT found.* FROM %s CROSS JOIN LATERAL (
+              SELECT r.id, r.deadline, i.title FROM council_round r JOIN council_item i ON i.id = r.item
+              WHERE r.status = 'OPEN' AND NOT r.in_session AND r.deadline >= span.begins AND r.deadline < span.ends AND %s
+              ORDER BY r.deadline, r.id LIMIT :most) found
+            """
+                    .formatted(DaysAsked.SPANS, ReaderScope.over("r.id", ""));
+
+    private static final String REVIEWS =
+            """
+            SELECT found.* FROM %s CROSS JOIN LATERAL (
+              SELECT r.id, w.due, i.title FROM council_review w JOIN council_round r ON r.id = w.round JOIN council_item i ON i.id = r.item
+              WHERE r.status = 'CLOSED' AND w.due BETWEEN span.first AND span.last AND %s
+              ORDER BY w.due, r.id LIMIT :most) found
+            """
+                    .formatted(DaysAsked.SPANS, ReaderScope.over("r.id", ""));
+
+    record Vote(UUID id, Instant deadline, String title) {}
+
+    record Review(UUID id, LocalDate due, String title) {}
+
+    private final JdbcClient jdbc;
+    private final ReaderScope scope;
+    private final ItemTitles titles;
+    private final CommunityCalendar calendar;
+
+    QuestionDays(JdbcClient jdbc, ReaderScope scope, ItemTitles titles, CommunityCalendar calendar) {
+        this.jdbc = jdbc;
+        this.scope = scope;
+        this.titles = titles;
+        this.calendar = calendar;
+    }
+
+    /** Written ones: who votes at a session finds the session. */
+    Stream<Dated> votes(DaysAsked days) {
+        return days.bind(scope.bind(jdbc.sql(VOTES)), calendar).query(Rows.of(Vote.class)).list().stream()
+                .map(it -> new Dated(
+                        Kind.VOTE,
+                        it.id().toString(),
+                        calendar.dayOf(it.deadline()),
+                        it.deadline(),
+                        null,
+                        titles.say(it.title()),
+                        "/rounds/" + it.id(),
+                        false));
+    }
+
+    Stream<Dated> reviews(DaysAsked days) {
+        return days.bind(scope.bind(jdbc.sql(REVIEWS)), calendar).query(Rows.of(Review.class)).list().stream()
+                .map(it -> new Dated(
+                        Kind.REVIEW,
+                        "review-" + it.id(),
+                        it.due(),
+                        null,
+                        null,
+                        titles.say(it.title()),
+                        "/decisions/" + it.id(),
+                        false));
+    }
+}

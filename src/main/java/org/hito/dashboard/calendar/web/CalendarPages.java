@@ -1,0 +1,96 @@
+package org.hito.dashboard.calendar.web;
+
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.Locale;
+import org.hito.dashboard.calendar.Dated;
+import org.hito.dashboard.calendar.DaysAhead;
+import org.hito.identity.CalendarAddresses;
+import org.hito.platform.BadInput;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.WorkingDays;
+import org.jspecify.annotations.Nullable;
+import org.springframework.format.annotation.DateTimeFormat;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** The calendar, month by month, and the address at which a phone reads it. */
+@Controller
+@RequestMapping("/calendar")
+class CalendarPages {
+
+    private static final int LAST_YEAR = 9998;
+
+    /** Ours: how much a list tells of each day before it leads to the whole day. */
+    private static final int MOST = 10;
+
+    /** Ours: how much of a day stands on one page. */
+    private static final int OF_DAY = 200;
+
+    private final DaysAhead days;
+    private final CalendarAddresses addresses;
+    private final CommunityCalendar calendar;
+    private final WorkingDays workingDays;
+
+    CalendarPages(DaysAhead days, CalendarAddresses addresses, CommunityCalendar calendar, WorkingDays workingDays) {
+        this.days = days;
+        this.addresses = addresses;
+        this.calendar = calendar;
+        this.workingDays = workingDays;
+    }
+
+    /**
+     * @param day the only one that is told of, then whole
+     * @param after how many things of that day were seen before
+     */
+    @GetMapping
+    String month(
+            @RequestParam(required = false) @Nullable YearMonth month,
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate day,
+            @RequestParam(defaultValue = "false") boolean list,
+            @RequestParam(defaultValue = "0") int after,
+            Locale language,
+            Model model) {
+        YearMonth shown = day != null ? YearMonth.from(day) : month == null ? YearMonth.from(calendar.today()) : month;
+        if (shown.getYear() < 1 || shown.getYear() > LAST_YEAR) {
+            throw new BadInput("problem.bad-day", "month");
+        }
+        int seen = day == null ? 0 : Math.max(0, after);
+        int most = day == null ? MOST : OF_DAY;
+        // one more tells that there is more
+        List<Dated> found = days.between(
+                day == null ? Month.first(shown) : day, day == null ? Month.last(shown) : day, seen + most + 1);
+        model.addAttribute(
+                "shown",
+                Month.of(
+                        shown,
+                        found.subList(Math.min(seen, found.size()), found.size()),
+                        calendar.today(),
+                        workingDays::isWorkingDay,
+                        language));
+        model.addAttribute("list", list || day != null);
+        model.addAttribute("most", most);
+        model.addAttribute("next", day != null && found.size() > seen + most ? String.valueOf(seen + most) : null);
+        model.addAttribute("since", addresses.since().orElse(null));
+        return "portfolio/calendar";
+    }
+
+    @PostMapping("/address")
+    String make(Locale language, RedirectAttributes flash) {
+        flash.addFlashAttribute("made", PersonalCalendar.address(addresses.make(language)));
+        return "redirect:/calendar";
+    }
+
+    @PostMapping("/address/withdraw")
+    String withdraw(RedirectAttributes flash) {
+        addresses.withdraw();
+        flash.addFlashAttribute("notice", "portfolio.calendar.withdrawn");
+        return "redirect:/calendar";
+    }
+}

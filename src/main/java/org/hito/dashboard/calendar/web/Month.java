@@ -1,0 +1,63 @@
+package org.hito.dashboard.calendar.web;
+
+import static java.util.stream.Collectors.groupingBy;
+
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.format.TextStyle;
+import java.time.temporal.TemporalAdjusters;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.hito.dashboard.calendar.Dated;
+
+/**
+ * A month as whole weeks from Monday to Sunday.
+ *
+ * @param weekdays their short names
+ * @param days those of the month that hold anything, for a list
+ */
+record Month(YearMonth month, List<String> weekdays, List<List<Day>> weeks, List<Day> days) {
+
+    private static final int WEEK = 7;
+
+    /**
+     * @param inside it belongs to the month and not to its neighbours
+     * @param free nobody works
+     */
+    record Day(LocalDate date, boolean inside, boolean today, boolean free, List<Dated> items) {}
+
+    static LocalDate first(YearMonth month) {
+        return month.atDay(1).with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY));
+    }
+
+    static LocalDate last(YearMonth month) {
+        return month.atEndOfMonth().with(TemporalAdjusters.nextOrSame(DayOfWeek.SUNDAY));
+    }
+
+    static Month of(YearMonth month, List<Dated> all, LocalDate today, Predicate<LocalDate> working, Locale language) {
+        Map<LocalDate, List<Dated>> byDay = all.stream().collect(groupingBy(Dated::day));
+        List<Day> days = first(month)
+                .datesUntil(last(month).plusDays(1))
+                .map(it -> new Day(
+                        it,
+                        YearMonth.from(it).equals(month),
+                        it.equals(today),
+                        !working.test(it),
+                        byDay.getOrDefault(it, List.of())))
+                .toList();
+        return new Month(
+                month,
+                Arrays.stream(DayOfWeek.values())
+                        .map(it -> it.getDisplayName(TextStyle.SHORT_STANDALONE, language))
+                        .toList(),
+                IntStream.range(0, days.size() / WEEK)
+                        .mapToObj(it -> days.subList(it * WEEK, (it + 1) * WEEK))
+                        .toList(),
+                days.stream().filter(it -> it.inside() && !it.items().isEmpty()).toList());
+    }
+}

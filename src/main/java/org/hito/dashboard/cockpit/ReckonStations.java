@@ -1,0 +1,92 @@
+package org.hito.dashboard.cockpit;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toMap;
+
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+import org.hito.council.ahead.NextSessions.Next;
+import org.hito.council.round.RoundList.Open;
+import org.hito.dashboard.cockpit.Stations.Progress;
+import org.hito.dashboard.cockpit.Stations.Station;
+import org.hito.initiative.InitiativeList.Row;
+import org.hito.initiative.Phase;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.WorkingDays;
+import org.hito.workflow.engine.Models;
+import org.hito.workflow.task.TaskRow;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Reckons when milestones are to be expected from what is open, and from what the councils have before them. */
+@Component
+class ReckonStations {
+
+    private final Pace pace;
+    private final Models models;
+    private final CommunityCalendar calendar;
+    private final WorkingDays days;
+
+    ReckonStations(Pace pace, Models models, CommunityCalendar calendar, WorkingDays days) {
+        this.pace = pace;
+        this.models = models;
+        this.calendar = calendar;
+        this.days = days;
+    }
+
+    /**
+     * By initiative.
+     *
+     * @param open their tasks
+     * @param votes open rounds
+     * @param sessions the next one of the council of each, where it is called to one
+     */
+    Map<UUID, List<Station>> of(List<Row> rows, List<TaskRow> open, List<Open> votes, Map<UUID, Next> sessions) {
+        Map<UUID, List<TaskRow>> openBy =
+                open.stream().collect(groupingBy(it -> Objects.requireNonNull(it.initiative())));
+        StepsAhead steps = new StepsAhead();
+        Stations stations = new Stations(pace.usual(), calendar, days);
+        Function<Row, Progress> progress =
+                it -> progress(it, openBy.getOrDefault(it.id(), List.of()), votes, sessions.get(it.id()), steps);
+        return rows.stream().collect(toMap(Row::id, it -> stations.of(it, progress.apply(it))));
+    }
+
+    private Progress progress(
+            Row initiative, List<TaskRow> open, List<Open> votes, @Nullable Next session, StepsAhead steps) {
+        Map<Phase, LocalDate> last = votes.stream()
+                .filter(it -> initiative.id().equals(it.initiative()) && it.phase() != null)
+                .collect(toMap(
+                        it -> Objects.requireNonNull(it.phase()),
+                        it -> calendar.dayOf(it.deadline()),
+                        (one, other) -> one.isAfter(other) ? one : other));
+        LocalDate meets = session == null ? null : calendar.dayOf(session.planned());
+        Phase phase = initiative.phase();
+        if (phase == null) {
+            return new Progress(0, 0, last, meets);
+        }
+        String model = "phase-" + phase.name().toLowerCase(Locale.ROOT);
+        int left = open.stream()
+                .filter(it -> it.process().equals(model))
+                .mapToInt(it -> steps.from(model, it.element()))
+                .max()
+                .orElse(0);
+        return new Progress(left, steps.from(model, null), last, meets);
+    }
+
+    /** Counts the tasks from a step to the end of its phase, each once for all initiatives of a page. */
+    private final class StepsAhead {
+
+        private final Map<String, Integer> counted = new HashMap<>();
+
+        int from(String model, @Nullable String element) {
+            return counted.computeIfAbsent(model + "#" + element, it -> models.ordinaryWay(model, element)
+                    .size());
+        }
+    }
+}

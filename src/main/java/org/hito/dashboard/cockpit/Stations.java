@@ -1,0 +1,142 @@
+package org.hito.dashboard.cockpit;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.hito.initiative.InitiativeList;
+import org.hito.initiative.InitiativeStatus;
+import org.hito.initiative.Milestone;
+import org.hito.initiative.MilestoneStatus;
+import org.hito.initiative.Phase;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.WorkingDays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * When the milestones of one initiative are to be expected: from the steps that are left, at the pace of like initiatives, or at
+ * that of its own plan where there are too few of them. Its director knows what steps do not tell, so none is expected before its
+ * planned day; and phases to come take what the plan gives them, so that a delay moves them by the same days as the plan.
+ */
+public final class Stations {
+
+    /** Why a day is expected; each has its sentence. */
+    public enum Why {
+        COUNCIL,
+        SESSION,
+        NO_SESSION,
+        PLANNED,
+        USUAL_PACE,
+        OWN_PLAN,
+        AFTER,
+        RESTS,
+        NO_DATE
+    }
+
+    /**
+     * A milestone on the way.
+     *
+     * @param expected null where it is reached, and where nobody can say: on hold until further notice, closed, before a council that
+     *     is called to no session
+     * @param left steps before it is submitted, of all
+     * @param took working days that the phase is reckoned to take
+     */
+    public record Station(
+            Milestone milestone,
+            @Nullable LocalDate reached,
+            @Nullable LocalDate expected,
+            @Nullable Why why,
+            int left,
+            int steps,
+            int took) {}
+
+    /**
+     * Where the running phase stands.
+     *
+     * @param votes days on which the council will have decided, by phase, while it does
+     * @param session when the council meets next, or null while it is called to no session
+     */
+    record Progress(int left, int steps, Map<Phase, LocalDate> votes, @Nullable LocalDate session) {}
+
+    private final Map<Phase, Integer> usual;
+    private final CommunityCalendar calendar;
+    private final WorkingDays days;
+
+    Stations(Map<Phase, Integer> usual, CommunityCalendar calendar, WorkingDays days) {
+        this.usual = usual;
+        this.calendar = calendar;
+        this.days = days;
+    }
+
+    List<Station> of(InitiativeList.Row initiative, Progress progress) {
+        List<Station> stations = new ArrayList<>();
+        LocalDate registered = calendar.dayOf(initiative.registeredAt());
+        LocalDate planned = registered;
+        LocalDate at = begins(initiative);
+        for (Milestone milestone : initiative.milestones()) {
+            int own = days.workingDays(planned, milestone.planned());
+            Station station = milestone.status().approved()
+                    ? reached(milestone)
+                    : at == null
+                            ? unknown(milestone, initiative)
+                            : open(milestone, at, own, milestone.phase() == initiative.phase(), progress);
+            stations.add(station);
+            // what was decided before it came here leaves the plan to begin with its registration
+            planned = milestone.broughtIn() ? registered : milestone.planned();
+            // what follows something of which nobody knows the day has none either
+            at = station.reached() == null ? station.expected() : at;
+        }
+        return stations;
+    }
+
+    /** From when on the open work is reckoned, or null where nobody knows. */
+    private @Nullable LocalDate begins(InitiativeList.Row initiative) {
+        LocalDate today = calendar.today();
+        LocalDate until = initiative.heldUntil();
+        if (initiative.status() == InitiativeStatus.ON_HOLD) {
+            return until == null || until.isBefore(today) ? null : until;
+        }
+        return initiative.status() == InitiativeStatus.CLOSED ? null : today;
+    }
+
+    private Station reached(Milestone it) {
+        return new Station(it, it.decided() == null ? null : calendar.dayOf(it.decided()), null, null, 0, 0, 0);
+    }
+
+    private static Station unknown(Milestone it, InitiativeList.Row initiative) {
+        Why why =
+                switch (initiative.status()) {
+                    case CLOSED -> null;
+                    case ON_HOLD -> Why.RESTS;
+                    default -> Why.NO_DATE;
+                };
+        return new Station(it, null, null, why, 0, 0, 0);
+    }
+
+    private Station open(Milestone it, LocalDate from, int own, boolean running, Progress progress) {
+        LocalDate decided = progress.votes().get(it.phase());
+        if (it.status() == MilestoneStatus.SUBMITTED && decided != null && !decided.isBefore(from)) {
+            return new Station(it, null, decided, Why.COUNCIL, 0, progress.steps(), 0);
+        }
+        if (it.status() == MilestoneStatus.HELD || it.status() == MilestoneStatus.SUBMITTED && progress.left() == 0) {
+            // put off, or not voted on yet: the next thing is a session
+            LocalDate meets = progress.session();
+            return new Station(it, null, meets, meets == null ? Why.NO_SESSION : Why.SESSION, 0, progress.steps(), 0);
+        }
+        if (!running) {
+            return new Station(it, null, notBeforePlanned(it, days.plus(from, own)), Why.AFTER, 0, 0, own);
+        }
+        int took = usual.getOrDefault(it.phase(), Math.max(1, own));
+        int steps = Math.max(1, progress.steps());
+        int rest = Math.max(1, Math.round((float) took * Math.min(progress.left(), steps) / steps));
+        LocalDate reckoned = days.plus(from, rest);
+        Why why = !reckoned.isAfter(it.planned())
+                ? Why.PLANNED
+                : usual.containsKey(it.phase()) ? Why.USUAL_PACE : Why.OWN_PLAN;
+        return new Station(it, null, notBeforePlanned(it, reckoned), why, progress.left(), steps, took);
+    }
+
+    private static LocalDate notBeforePlanned(Milestone it, LocalDate reckoned) {
+        return reckoned.isBefore(it.planned()) ? it.planned() : reckoned;
+    }
+}

@@ -1,0 +1,110 @@
+package org.hito.dashboard.cockpit;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.hito.dashboard.cockpit.Coming.Lack;
+import org.hito.form.FormField;
+import org.hito.platform.NotFound;
+import org.hito.platform.ReadOnce;
+import org.hito.workflow.engine.DeployedForms;
+import org.hito.workflow.engine.Models;
+import org.hito.workflow.task.FormTextSource;
+import org.hito.workflow.task.TaskNames;
+import org.hito.workflow.task.TaskRow;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** The steps of a phase or a year that are left before its result comes before the council, and the papers that they ask for. */
+@Component
+class WayToCouncil {
+
+    /** Steps that put something before a council. */
+    private static final Set<String> SUBMIT =
+            Set.of("UserTask_SubmitMilestone", "UserTask_PlanYear", "UserTask_ReportYear");
+
+    /** @param last the step that puts it before the council */
+    record Way(String last, List<Lack> lacks) {}
+
+    private final Models models;
+    private final DeployedForms forms;
+    private final FormTextSource texts;
+    private final TaskNames names;
+
+    WayToCouncil(Models models, DeployedForms forms, FormTextSource texts, TaskNames names) {
+        this.models = models;
+        this.forms = forms;
+        this.texts = texts;
+        this.names = names;
+    }
+
+    /**
+     * Empty where nothing of it goes to a council any more.
+     *
+     * @param open tasks of one running process
+     * @param mine ids of those that the reader may do
+     */
+    Optional<Way> of(List<TaskRow> open, Set<String> mine) {
+        Set<String> ahead = new LinkedHashSet<>();
+        open.stream()
+                .map(it -> models.ordinaryWay(it.process(), it.element()))
+                .sorted(Comparator.<List<String>>comparingInt(List::size).reversed())
+                .forEach(ahead::addAll);
+        return ahead.stream().filter(SUBMIT::contains).findFirst().map(last -> new Way(last, lacks(open, mine, ahead)));
+    }
+
+    /** What is open now, then what follows until it is submitted. */
+    private List<Lack> lacks(List<TaskRow> open, Set<String> mine, Set<String> ahead) {
+        List<Lack> lacks = new ArrayList<>();
+        for (TaskRow row : open) {
+            if (!SUBMIT.contains(row.element())) {
+                lacks.add(new Lack(
+                        names.of(row), papers(row.form()), mine.contains(row.id()) ? "/tasks/" + row.id() : null));
+            }
+        }
+        Set<String> now = Set.copyOf(open.stream().map(TaskRow::element).toList());
+        Locale locale = LocaleContextHolder.getLocale();
+        ahead.stream()
+                .takeWhile(it -> !SUBMIT.contains(it))
+                .filter(it -> !now.contains(it))
+                .map(it -> new Lack(models.label(open.get(0).process(), it, locale), papers(TaskRow.kebab(it)), null))
+                .forEach(lacks::add);
+        return lacks;
+    }
+
+    private record Papers(String form, String language) {}
+
+    /** The same steps are left in many initiatives. */
+    private List<String> papers(String form) {
+        return ReadOnce.read(new Papers(form, LocaleContextHolder.getLocale().getLanguage()), () -> askedBy(form));
+    }
+
+    private List<String> askedBy(String form) {
+        DeployedForms.DeployedForm deployed;
+        try {
+            deployed = forms.latest(form);
+        } catch (NotFound anyOfSeveral) {
+            // which step a returned phase takes up again is not known before
+            return List.of();
+        }
+        return deployed
+                .schema()
+                .localised(texts.of(deployed.module(), LocaleContextHolder.getLocale()))
+                .fields()
+                .stream()
+                .flatMap(WayToCouncil::whole)
+                .filter(it -> it.files() != null && it.required())
+                .map(FormField::label)
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<FormField> whole(FormField field) {
+        return Stream.concat(Stream.of(field), field.children().stream().flatMap(WayToCouncil::whole));
+    }
+}

@@ -1,0 +1,99 @@
+package org.hito.dashboard.cockpit.web;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.dashboard.cockpit.Coming;
+import org.hito.dashboard.cockpit.CouncilAhead;
+import org.hito.dashboard.cockpit.CouncilAhead.Council;
+import org.hito.dashboard.cockpit.CouncilAhead.Matter;
+import org.hito.dashboard.cockpit.web.PortfolioApi.NamedJson;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** What is ready for the next council and what lacks what, as data. */
+@RestController
+class CouncilAheadApi {
+
+    /**
+     * @param item which {@code POST /api/items/{id}/propose} takes
+     * @param proposedBy who wants it on the next agenda, or null
+     * @param may what the reader may do now: propose, withdraw
+     */
+    record MatterJson(
+            UUID item,
+            String title,
+            NamedJson initiative,
+            Instant submittedAt,
+            @Nullable String proposedBy,
+            List<String> may) {}
+
+    /** @param papers that the step asks for */
+    record LackJson(String what, List<String> papers) {}
+
+    /** @param lacks nothing where it only has to be put before the council */
+    record ComingJson(
+            Coming.Kind kind, String name, NamedJson initiative, @Nullable LocalDate due, List<LackJson> lacks) {}
+
+    /**
+     * @param next when it meets, or null while it is called to no session
+     * @param agenda matters that stand on the agenda of that session
+     * @param waiting matters that may be put there
+     */
+    record CouncilAheadJson(
+            UUID id,
+            String name,
+            @Nullable Instant next,
+            List<MatterJson> agenda,
+            List<MatterJson> waiting,
+            List<ComingJson> coming) {}
+
+    private final CouncilAhead ahead;
+
+    CouncilAheadApi(CouncilAhead ahead) {
+        this.ahead = ahead;
+    }
+
+    /** Of the initiatives to whose team the reader belongs. */
+    @GetMapping("/api/portfolio/councils")
+    List<CouncilAheadJson> councils() {
+        return ahead.mine().stream().map(CouncilAheadApi::json).toList();
+    }
+
+    private static CouncilAheadJson json(Council it) {
+        return new CouncilAheadJson(
+                it.id(),
+                it.name(),
+                it.next() == null ? null : it.next().planned(),
+                it.agenda().stream().map(CouncilAheadApi::json).toList(),
+                it.waiting().stream().map(CouncilAheadApi::json).toList(),
+                it.coming().stream().map(CouncilAheadApi::json).toList());
+    }
+
+    private static MatterJson json(Matter it) {
+        return new MatterJson(
+                it.item().id(),
+                it.item().title(),
+                new NamedJson(it.initiative(), it.initiativeName()),
+                it.item().submittedAt(),
+                it.proposal() == null ? null : it.proposal().name(),
+                Stream.of(it.mayPropose() ? "propose" : null, it.mayWithdraw() ? "withdraw" : null)
+                        .filter(Objects::nonNull)
+                        .toList());
+    }
+
+    private static ComingJson json(Coming it) {
+        return new ComingJson(
+                it.kind(),
+                it.name(),
+                new NamedJson(it.initiative(), it.initiativeName()),
+                it.due(),
+                it.lacks().stream()
+                        .map(lack -> new LackJson(lack.what(), lack.papers()))
+                        .toList());
+    }
+}

@@ -1,0 +1,100 @@
+package org.hito.dashboard.cockpit.web;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.hito.dashboard.cockpit.Cockpit.Line;
+import org.hito.dashboard.cockpit.Stations.Station;
+import org.hito.initiative.InitiativeStatus;
+import org.hito.initiative.Phase;
+import org.hito.platform.CommunityCalendar;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The way of an initiative as it is drawn. It is public, as templates compile only what they ask of public types.
+ *
+ * @param line what is drawn
+ * @param legs its phases
+ * @param operating from the launch to today, or null where it does not operate
+ */
+public record Way(Line line, List<Leg> legs, @Nullable Stretch operating) {
+
+    public record Stretch(String from, String width) {}
+
+    /**
+     * A phase from its beginning to its milestone, places in per cent of the width.
+     *
+     * @param end place of the milestone, or null while it has no day
+     * @param planned place of the planned day, while the milestone is ahead
+     * @param look {@code done}, {@code now} or {@code next}
+     */
+    public record Leg(
+            Phase phase, String from, String width, @Nullable String end, @Nullable String planned, String look) {}
+
+    /** Places of the milestones that are still planned. */
+    public List<String> planned() {
+        return legs.stream().map(Leg::planned).filter(Objects::nonNull).toList();
+    }
+
+    /** That of the running phase, or null where none runs. */
+    public @Nullable Station ahead() {
+        return line.stations().stream()
+                .filter(it -> it.milestone().phase() == line.initiative().phase())
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** All days that the picture has to hold. */
+    static Collection<LocalDate> days(List<Line> lines, CommunityCalendar calendar) {
+        return lines.stream()
+                .flatMap(line -> Stream.concat(
+                        Stream.of(calendar.dayOf(line.initiative().registeredAt())),
+                        line.stations().stream()
+                                .flatMap(it -> Stream.of(it.milestone().planned(), end(it)))
+                                .filter(Objects::nonNull)))
+                .toList();
+    }
+
+    static Way of(Line line, TimeAxis axis, CommunityCalendar calendar) {
+        List<Leg> legs = new ArrayList<>();
+        InitiativeStatus status = line.initiative().status();
+        LocalDate from = begins(line, calendar);
+        for (Station it : line.stations()) {
+            Phase phase = it.milestone().phase();
+            boolean running = phase == line.initiative().phase();
+            LocalDate end = end(it);
+            // without a day a phase is drawn as far as it has come
+            LocalDate to = later(from, end != null ? end : running ? calendar.today() : from);
+            legs.add(new Leg(
+                    phase,
+                    axis.at(from),
+                    axis.width(from, to),
+                    end == null ? null : axis.at(to),
+                    it.reached() != null || status == InitiativeStatus.CLOSED
+                            ? null
+                            : axis.at(it.milestone().planned()),
+                    it.reached() != null ? "done" : running ? "now" : "next"));
+            from = to;
+        }
+        boolean operates = status == InitiativeStatus.OPERATING && from.isBefore(calendar.today());
+        return new Way(line, legs, operates ? new Stretch(axis.at(from), axis.width(from, calendar.today())) : null);
+    }
+
+    /** The day of its registration, or of the first milestone where it lived before. */
+    private static LocalDate begins(Line line, CommunityCalendar calendar) {
+        LocalDate registered = calendar.dayOf(line.initiative().registeredAt());
+        LocalDate first = line.stations().get(0).reached();
+        return first == null || registered.isBefore(first) ? registered : first;
+    }
+
+    private static LocalDate later(LocalDate one, LocalDate other) {
+        return one.isAfter(other) ? one : other;
+    }
+
+    private static @Nullable LocalDate end(Station it) {
+        return it.reached() != null ? it.reached() : it.expected();
+    }
+}

@@ -1,0 +1,3 @@
+/** The cockpit as a page and as data. */
+@org.jspecify.annotations.NullMarked
+package org.hito.dashboard.cockpit.web;

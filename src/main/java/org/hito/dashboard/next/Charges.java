@@ -1,0 +1,166 @@
+package org.hito.dashboard.next;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.council.body.Bodies;
+import org.hito.council.body.Position;
+import org.hito.council.body.Seat;
+import org.hito.dashboard.next.OpenWithoutTask.Kind;
+import org.hito.dashboard.next.OpenWithoutTask.Left;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.initiative.Team;
+import org.hito.initiative.TeamRole;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.WorkingDays;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * Nothing waits for nobody: what is open without a task is given to whoever can move it. If it is left, the next one up has it
+ * as well.
+ */
+@Component
+public class Charges {
+
+    /** Ours: working days that each one up has before the next is told. */
+    private static final int PATIENCE = 5;
+
+    private static final Set<TeamRole> ANSWERING = Set.of(TeamRole.DIRECTOR, TeamRole.SECRETARY);
+
+    public enum Rung {
+        CHAIR,
+        DIRECTOR,
+        SECRETARY,
+        ADMINISTRATOR
+    }
+
+    /** @param until day on which the next one up is told, or null where there is none */
+    public record Charge(Left left, Rung rung, Set<UUID> people, @Nullable LocalDate until) {}
+
+    private final OpenWithoutTask open;
+    private final Bodies bodies;
+    private final Team team;
+    private final People people;
+    private final WorkingDays days;
+    private final CommunityCalendar calendar;
+
+    Charges(
+            OpenWithoutTask open,
+            Bodies bodies,
+            Team team,
+            People people,
+            WorkingDays days,
+            CommunityCalendar calendar) {
+        this.open = open;
+        this.bodies = bodies;
+        this.team = team;
+        this.people = people;
+        this.days = days;
+        this.calendar = calendar;
+    }
+
+    public List<Charge> all() {
+        return charges(open.all()).toList();
+    }
+
+    /** What is the acting person's to move. */
+    List<Charge> mine() {
+        PersonView person = people.current();
+        Set<UUID> chaired = bodies.chairedBy(person.id());
+        boolean answers =
+                !chaired.isEmpty() || team.rolesOf(person.id()).stream().anyMatch(ANSWERING::contains);
+        return charges(Stream.concat(
+                                answers ? open.of(person.id(), chaired).stream() : Stream.empty(),
+                                person.has(Role.ADMINISTRATOR) ? open.first().stream() : Stream.empty())
+                        .distinct()
+                        .sorted(Comparator.comparing(Left::since))
+                        .toList())
+                .filter(it -> it.people().contains(person.id()))
+                .toList();
+    }
+
+    /** Of these initiatives. */
+    public List<Charge> in(Collection<UUID> initiatives) {
+        return charges(open.in(initiatives)).toList();
+    }
+
+    /** Of one initiative, each thing with those who have it first. */
+    List<Charge> in(UUID initiative) {
+        List<Left> left = open.in(List.of(initiative));
+        Map<UUID, List<Team.Member>> teams = teams(left);
+        return left.stream().flatMap(it -> of(it, teams).stream().limit(1)).toList();
+    }
+
+    private Stream<Charge> charges(List<Left> left) {
+        Map<UUID, List<Team.Member>> teams = teams(left);
+        return left.stream().flatMap(it -> of(it, teams).stream());
+    }
+
+    private Map<UUID, List<Team.Member>> teams(List<Left> left) {
+        return team
+                .of(left.stream()
+                        .flatMap(it -> Stream.ofNullable(it.initiative()))
+                        .collect(Collectors.toSet()))
+                .stream()
+                .collect(Collectors.groupingBy(Team.Member::initiative));
+    }
+
+    private List<Charge> of(Left left, Map<UUID, List<Team.Member>> teams) {
+        List<Charge> charges = new ArrayList<>();
+        Instant told = left.since();
+        UUID initiative = left.initiative();
+        List<Team.Member> members = initiative == null ? List.of() : teams.getOrDefault(initiative, List.of());
+        for (Rung rung : ladder(left.kind())) {
+            Set<UUID> holders = holders(rung, left, members);
+            // Where a place is vacant the next one up has it at once.
+            if (!holders.isEmpty() && !calendar.dayOf(told).isAfter(calendar.today())) {
+                told = days.endOfWorkingDay(PATIENCE, told);
+                charges.add(new Charge(left, rung, holders, rung == Rung.ADMINISTRATOR ? null : calendar.dayOf(told)));
+            }
+        }
+        return charges;
+    }
+
+    private static List<Rung> ladder(Kind kind) {
+        return kind == Kind.MATTER
+                ? List.of(Rung.CHAIR, Rung.SECRETARY, Rung.ADMINISTRATOR)
+                : List.of(Rung.DIRECTOR, Rung.ADMINISTRATOR);
+    }
+
+    private Set<UUID> holders(Rung rung, Left left, List<Team.Member> members) {
+        return switch (rung) {
+            case CHAIR -> left.body() == null ? Set.of() : chair(left.body());
+            case DIRECTOR -> having(TeamRole.DIRECTOR, members);
+            case SECRETARY -> having(TeamRole.SECRETARY, members);
+            case ADMINISTRATOR ->
+                people.having(Role.ADMINISTRATOR).stream().map(PersonView::id).collect(Collectors.toSet());
+        };
+    }
+
+    private Set<UUID> chair(UUID body) {
+        return bodies.seats(body).stream()
+                .filter(it -> it.position() == Position.CHAIR)
+                .map(Seat::holder)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet());
+    }
+
+    private static Set<UUID> having(TeamRole role, List<Team.Member> members) {
+        return members.stream()
+                .filter(it -> it.role() == role)
+                .map(Team.Member::person)
+                .collect(Collectors.toSet());
+    }
+}

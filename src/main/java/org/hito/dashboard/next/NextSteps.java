@@ -1,0 +1,203 @@
+package org.hito.dashboard.next;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundList;
+import org.hito.council.round.RoundStatus;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.PageLimit;
+import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.task.TaskNames;
+import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.task.TaskThings;
+import org.hito.workflow.task.TaskThings.Thing;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** What is to be done next and who has it. */
+@Component
+public class NextSteps {
+
+    private static final String CONSULTATION = "advisory-opinion";
+
+    /**
+     * Work that is open now.
+     *
+     * @param about what it is about, where the page does not tell; empty otherwise
+     * @param who names of those who have taken it or, where nobody has, can do it
+     * @param free whether nobody has taken it
+     * @param waiting how many tasks it stands for: ballots of a round are one step
+     * @param since when it began to wait
+     * @param path of the task if the reader may do it, of the round for ballots, or null
+     */
+    public record NextStep(
+            String name,
+            String about,
+            List<String> who,
+            boolean free,
+            int waiting,
+            Instant since,
+            @Nullable Instant due,
+            @Nullable String path,
+            boolean mine) {}
+
+    private final RoundList rounds;
+    private final InboxTasks tasks;
+    private final MyTasks myTasks;
+    private final WhoCan whoCan;
+    private final People people;
+    private final TaskNames names;
+    private final TaskThings things;
+    private final Charges charges;
+    private final CommunityCalendar calendar;
+    private final MessageSource messages;
+
+    NextSteps(
+            RoundList rounds,
+            InboxTasks tasks,
+            MyTasks myTasks,
+            WhoCan whoCan,
+            People people,
+            TaskNames names,
+            TaskThings things,
+            Charges charges,
+            CommunityCalendar calendar,
+            MessageSource messages) {
+        this.rounds = rounds;
+        this.tasks = tasks;
+        this.myTasks = myTasks;
+        this.whoCan = whoCan;
+        this.people = people;
+        this.names = names;
+        this.things = things;
+        this.charges = charges;
+        this.calendar = calendar;
+        this.messages = messages;
+    }
+
+    /** @param rounds of the initiative, for those steps that are ballots */
+    public List<NextStep> of(UUID initiative, List<Round> rounds) {
+        return Stream.concat(
+                        of(initiative, rounds, row -> true, Thing::saidInInitiative).stream(),
+                        left(initiative).stream())
+                .toList();
+    }
+
+    /** What has no task, and who is to move it all the same. */
+    private List<NextStep> left(UUID initiative) {
+        UUID reader = people.current().id();
+        return charges.in(initiative).stream()
+                .map(it -> new NextStep(
+                        messages.getMessage(
+                                "portfolio.left.step." + it.left().kind(), null, LocaleContextHolder.getLocale()),
+                        it.left().title(),
+                        people.all(it.people()).values().stream()
+                                .map(PersonView::displayName)
+                                .toList(),
+                        false,
+                        1,
+                        it.left().since(),
+                        it.until() == null ? null : calendar.endOf(it.until()),
+                        LeftOpen.path(it.left()),
+                        it.people().contains(reader)))
+                .toList();
+    }
+
+    /** The same of one project of the initiative. */
+    public List<NextStep> ofProject(UUID initiative, UUID project) {
+        return of(
+                initiative,
+                rounds.page(new RoundList.Filter(initiative, null, RoundStatus.OPEN), null, PageLimit.MAX)
+                        .items(),
+                row -> project.equals(row.project()),
+                Thing::saidInProject);
+    }
+
+    private List<NextStep> of(
+            UUID initiative, List<Round> rounds, Predicate<TaskRow> asked, Function<Thing, String> said) {
+        Map<String, List<TaskRow>> grouped = new LinkedHashMap<>();
+        for (TaskRow row : tasks.openIn(initiative)) {
+            if (asked.test(row)) {
+                String key = row.seat() == null ? row.id() : row.businessKey();
+                grouped.computeIfAbsent(key, it -> new ArrayList<>()).add(row);
+            }
+        }
+        Set<String> mine = myTasks.page(initiative, MyTasks.Scope.BOTH, null, PageLimit.MAX).items().stream()
+                .map(MyTasks.TaskView::id)
+                .collect(Collectors.toSet());
+        Map<String, Set<UUID>> who =
+                whoCan.of(grouped.values().stream().flatMap(List::stream).toList());
+        Map<UUID, PersonView> names =
+                people.all(who.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
+        Map<String, Thing> about =
+                things.of(grouped.values().stream().map(rows -> rows.get(0)).toList());
+        return grouped.values().stream()
+                .map(rows -> step(
+                        rows,
+                        Optional.ofNullable(about.get(rows.get(0).id()))
+                                .map(said)
+                                .orElse(""),
+                        mine,
+                        who,
+                        names,
+                        rounds))
+                .toList();
+    }
+
+    private NextStep step(
+            List<TaskRow> rows,
+            String about,
+            Set<String> mine,
+            Map<String, Set<UUID>> who,
+            Map<UUID, PersonView> names,
+            List<Round> rounds) {
+        TaskRow first = rows.get(0);
+        List<String> called = rows.stream()
+                .flatMap(it -> who.getOrDefault(it.id(), Set.of()).stream())
+                .distinct()
+                .flatMap(it -> Stream.ofNullable(names.get(it)))
+                .map(PersonView::displayName)
+                .sorted()
+                .toList();
+        boolean isMine = first.seat() == null && mine.contains(first.id());
+        String path = first.seat() != null ? pathOf(first, rounds) : isMine ? "/tasks/" + first.id() : null;
+        return new NextStep(
+                this.names.of(first),
+                about,
+                called,
+                first.assignee() == null,
+                rows.size(),
+                first.created(),
+                first.held() ? null : first.due(),
+                path,
+                isMine);
+    }
+
+    private static @Nullable String pathOf(TaskRow ofSeat, List<Round> rounds) {
+        return ofSeat.process().equals(CONSULTATION) ? "/opinions/" + ofSeat.businessKey() : roundPath(ofSeat, rounds);
+    }
+
+    private static @Nullable String roundPath(TaskRow ballot, List<Round> rounds) {
+        return rounds.stream()
+                .filter(it -> it.open() && it.item().id().toString().equals(ballot.businessKey()))
+                .findFirst()
+                .map(it -> "/rounds/" + it.id())
+                .orElse(null);
+    }
+}

@@ -1,0 +1,175 @@
+package org.hito.dashboard.next;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.initiative.Team;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+import org.springframework.stereotype.Component;
+
+/**
+ * Open things for which nobody has a task and no day is set on which they go on by themselves. It reads the tables of several
+ * modules, because what is looked for is what each of them leaves to another.
+ */
+@Component
+public class OpenWithoutTask {
+
+    public enum Kind {
+        MATTER,
+        CONDITION,
+        PROJECT,
+        INITIATIVE
+    }
+
+    /**
+     * @param id of the last round of a matter, else of the thing itself
+     * @param body that has to decide, or null
+     * @param since when it was left where it is
+     * @param noQuorum a session took the matter up and had no quorum for it; nobody put it off
+     */
+    public record Left(
+            Kind kind,
+            UUID id,
+            String title,
+            @Nullable UUID body,
+            @Nullable UUID initiative,
+            Instant since,
+            boolean noQuorum) {}
+
+    private static final String HELD =
+            """
+            SELECT r.id, i.id AS item, i.title, i.body, i.initiative, i.project, r.closed_at, r.adjourned_until,
+              r.ended_by = 'SESSION' AS no_quorum
+            FROM council_round r JOIN council_item i ON i.id = r.item
+            WHERE r.status = 'HELD' AND NOT EXISTS (SELECT 1 FROM council_round l WHERE l.item = r.item AND l.number > r.number)
+            """;
+
+    /** A matter on the agenda of a session waits for that day; whatever is on hold waits for its initiative. */
+    private static final String BESIDE_HELD =
+            """
+            task AS NOT MATERIALIZED (SELECT business_key, initiative, project FROM inbox_task WHERE state = 'OPEN'),
+            found AS (
+              SELECT 'MATTER' AS kind, h.id, h.title, h.body, h.initiative, h.closed_at AS since, h.no_quorum FROM held h
+              WHERE (h.adjourned_until IS NULL OR h.adjourned_until < :today)
+                AND NOT EXISTS (SELECT 1 FROM council_session_point p WHERE p.item = h.item AND p.status = 'WAITING')
+              UNION ALL
+              SELECT 'CONDITION', c.id, c.text, i.body, i.initiative, c.set_at, false
+              FROM council_condition c JOIN council_item i ON i.id = c.item
+              WHERE c.status IN ('OPEN', 'SHOWN') AND NOT EXISTS (SELECT 1 FROM task t WHERE t.business_key = c.id::text)
+              UNION ALL
+              SELECT 'PROJECT', p.id, p.name, NULL, p.initiative, p.proposed_at, false FROM project p
+              WHERE p.status IN ('ACTIVE', 'HELD') AND NOT EXISTS (SELECT 1 FROM task t WHERE t.project = p.id)
+                AND NOT EXISTS (SELECT 1 FROM held h WHERE h.project = p.id)
+              UNION ALL
+              SELECT 'INITIATIVE', n.id, n.name, n.body, n.id, n.registered_at, false FROM initiative n
+              WHERE n.status = 'IN_CREATION'
+                AND NOT EXISTS (SELECT 1 FROM task t WHERE t.initiative = n.id AND t.project IS NULL)
+                AND NOT EXISTS (SELECT 1 FROM held h WHERE h.initiative = n.id AND h.project IS NULL))
+            SELECT f.* FROM found f LEFT JOIN initiative n ON n.id = f.initiative
+            WHERE (n.id IS NULL OR n.status NOT IN ('ON_HOLD', 'CLOSED'))
+            """;
+
+    private static final String LEFT = "WITH held AS NOT MATERIALIZED (" + HELD + "), " + BESIDE_HELD;
+
+    /**
+     * Planning takes longer than answering: what is held is gathered once for its three uses, and how many initiatives they are is hidden
+     * in a subquery, so that PostgreSQL keeps its plan.
+     */
+    private static final String OF_INITIATIVES =
+            "WITH held AS MATERIALIZED (%1$s AND i.initiative = %3$s), %2$s AND f.initiative = %3$s"
+                    .formatted(HELD, BESIDE_HELD, "ANY (CAST((SELECT :initiatives) AS uuid[]))");
+
+    private static final String OF_PERSON =
+            """
+             AND (f.body = ANY (:chaired) OR EXISTS (SELECT 1 FROM hito_past.team_today t
+              WHERE t.initiative = f.initiative AND t.person = :person AND t.role IN ('DIRECTOR', 'SECRETARY')))
+            """;
+
+    private static final String LONGEST_FIRST = " ORDER BY f.since, f.id";
+
+    /** Ours: more than anybody has at a time; the others follow once these are moved. */
+    private static final int MOST = 50;
+
+    private final JdbcClient jdbc;
+    private final LeftLately lately;
+    private final Team team;
+    private final CommunityCalendar calendar;
+
+    OpenWithoutTask(JdbcClient jdbc, LeftLately lately, Team team, CommunityCalendar calendar) {
+        this.jdbc = jdbc;
+        this.lately = lately;
+        this.team = team;
+        this.calendar = calendar;
+    }
+
+    /** Longest left first. */
+    List<Left> all() {
+        return read(jdbc.sql(LEFT + LONGEST_FIRST));
+    }
+
+    List<Left> in(Collection<UUID> initiatives) {
+        return read(jdbc.sql(OF_INITIATIVES + LONGEST_FIRST).param("initiatives", initiatives.toArray(UUID[]::new)));
+    }
+
+    /** The first of those that may be a person's to move, for the bodies that this person chairs or a part in the initiative. */
+    List<Left> of(UUID person, Collection<UUID> chaired) {
+        return lately.holds()
+                ? still(of(person, chaired, lately.of(this::all)))
+                : read(jdbc.sql(LEFT + OF_PERSON + LONGEST_FIRST + " LIMIT :most")
+                        .param("chaired", chaired.toArray(UUID[]::new))
+                        .param("person", person)
+                        .param("most", MOST));
+    }
+
+    private List<Left> of(UUID person, Collection<UUID> chaired, List<Left> among) {
+        List<Left> found = new ArrayList<>();
+        for (int from = 0; from < among.size() && found.size() < MOST; from += MOST) {
+            List<Left> next = among.subList(from, Math.min(among.size(), from + MOST));
+            Set<UUID> own = team
+                    .membershipsOf(
+                            person,
+                            next.stream()
+                                    .flatMap(it -> Stream.ofNullable(it.initiative()))
+                                    .collect(Collectors.toSet()))
+                    .stream()
+                    .map(Team.Member::initiative)
+                    .collect(Collectors.toSet());
+            next.stream()
+                    .filter(it -> isIn(chaired, it.body()) || isIn(own, it.initiative()))
+                    .limit(MOST - found.size())
+                    .forEach(found::add);
+        }
+        return found;
+    }
+
+    private static boolean isIn(Collection<UUID> ids, @Nullable UUID id) {
+        return id != null && ids.contains(id);
+    }
+
+    /** The first of all, for whoever sees to it that somebody is there for them. */
+    List<Left> first() {
+        return lately.holds()
+                ? still(lately.of(this::all).stream().limit(MOST).toList())
+                : read(jdbc.sql(LEFT + LONGEST_FIRST + " LIMIT :most").param("most", MOST));
+    }
+
+    private List<Left> still(List<Left> before) {
+        return before.isEmpty()
+                ? List.of()
+                : read(jdbc.sql(LEFT + " AND f.id = ANY (:ids)" + LONGEST_FIRST)
+                        .param("ids", before.stream().map(Left::id).toArray(UUID[]::new)));
+    }
+
+    private List<Left> read(StatementSpec query) {
+        return query.param("today", calendar.today()).query(Rows.of(Left.class)).list();
+    }
+}

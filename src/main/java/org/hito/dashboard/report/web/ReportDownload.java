@@ -1,0 +1,98 @@
+package org.hito.dashboard.report.web;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.List;
+import org.hito.dashboard.report.Chapter;
+import org.hito.dashboard.report.GatherReport;
+import org.hito.dashboard.report.ReportPaper;
+import org.hito.dashboard.report.ReportProgress;
+import org.hito.dashboard.report.ReportWorkbook;
+import org.hito.initiative.InitiativeList.Filter;
+import org.hito.initiative.InitiativeStatus;
+import org.hito.initiative.Phase;
+import org.hito.platform.BadInput;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.web.Moments;
+import org.jspecify.annotations.Nullable;
+import org.springframework.format.annotation.DateTimeFormat;
+import org.springframework.http.ContentDisposition;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** The report on what the filters of the cockpit find, for a period: the last month where none is asked for. */
+@Controller
+class ReportDownload {
+
+    private static final MediaType XLSX =
+            MediaType.parseMediaType("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet");
+
+    private final GatherReport gather;
+    private final ReportPaper paper;
+    private final ReportWorkbook workbook;
+    private final ReportProgress progress;
+    private final CommunityCalendar calendar;
+    private final Moments moments;
+
+    ReportDownload(
+            GatherReport gather,
+            ReportPaper paper,
+            ReportWorkbook workbook,
+            ReportProgress progress,
+            CommunityCalendar calendar,
+            Moments moments) {
+        this.gather = gather;
+        this.paper = paper;
+        this.workbook = workbook;
+        this.progress = progress;
+        this.calendar = calendar;
+        this.moments = moments;
+    }
+
+    @GetMapping({"/cockpit/report", "/api/portfolio/report"})
+    ResponseEntity<byte[]> report(
+            @RequestParam(defaultValue = "pdf") String format,
+            @RequestParam(required = false) @Nullable String q,
+            @RequestParam(required = false) @Nullable InitiativeStatus status,
+            @RequestParam(required = false) @Nullable Phase phase,
+            @RequestParam(defaultValue = "false") boolean late,
+            @RequestParam(defaultValue = "false") boolean mine,
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate to)
+            throws IOException {
+        if (!format.equals("pdf") && !format.equals("xlsx")) {
+            throw new BadInput("problem.bad-choice", "format", "pdf, xlsx");
+        }
+        LocalDate last = to == null ? calendar.today() : to;
+        LocalDate first = from == null ? last.minusMonths(1) : from;
+        if (first.isAfter(last)) {
+            throw new BadInput("problem.days-backwards", moments.day(first), moments.day(last));
+        }
+        Filter filter = new Filter(status, phase, q, late, mine);
+        boolean pdf = format.equals("pdf");
+        List<Chapter> chapters = gather.of(filter, first, last, pdf);
+        byte[] report = pdf ? paper.print(chapters, first, last) : workbook(chapters);
+        progress.end();
+        return ResponseEntity.ok()
+                .contentType(pdf ? MediaType.APPLICATION_PDF : XLSX)
+                .header(
+                        HttpHeaders.CONTENT_DISPOSITION,
+                        ContentDisposition.attachment()
+                                .filename("hito-" + last + "." + format, StandardCharsets.UTF_8)
+                                .build()
+                                .toString())
+                .body(report);
+    }
+
+    private byte[] workbook(List<Chapter> chapters) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        workbook.write(chapters, bytes);
+        return bytes.toByteArray();
+    }
+}

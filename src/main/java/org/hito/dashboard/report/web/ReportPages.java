@@ -1,0 +1,61 @@
+package org.hito.dashboard.report.web;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.hito.dashboard.report.ReportProgress;
+import org.hito.initiative.InitiativeList;
+import org.hito.initiative.InitiativeList.Filter;
+import org.hito.initiative.InitiativeStatus;
+import org.hito.initiative.Phase;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** Leads to the report at once where it is short, and else by a page that tells how far it is. */
+@Controller
+class ReportPages {
+
+    /** So many are written before anybody wonders. */
+    private static final int FEW = 30;
+
+    private final InitiativeList initiatives;
+    private final ReportProgress progress;
+
+    ReportPages(InitiativeList initiatives, ReportProgress progress) {
+        this.initiatives = initiatives;
+        this.progress = progress;
+    }
+
+    /** Takes what {@link ReportDownload} takes, and hands it on as it came. */
+    @GetMapping("/cockpit/report/making")
+    String make(
+            @RequestParam(required = false) @Nullable String q,
+            @RequestParam(required = false) @Nullable InitiativeStatus status,
+            @RequestParam(required = false) @Nullable Phase phase,
+            @RequestParam(defaultValue = "false") boolean late,
+            @RequestParam(defaultValue = "false") boolean mine,
+            HttpServletRequest request,
+            HttpServletResponse response,
+            Model model) {
+        String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
+        String report = request.getContextPath() + "/cockpit/report" + query;
+        Filter filter = new Filter(status, phase, q, late, mine);
+        if (initiatives.page(filter, null, FEW).next() == null) {
+            response.setHeader("Location", report);
+            response.setStatus(HttpServletResponse.SC_SEE_OTHER);
+            return "portfolio/report-making";
+        }
+        progress.begin();
+        // the browser stays on the page until the file comes, and after it
+        response.setHeader("Refresh", "0; url=" + report);
+        return progress(model);
+    }
+
+    @GetMapping("/cockpit/report/progress")
+    String progress(Model model) {
+        model.addAttribute("percent", progress.percent());
+        return "portfolio/report-making";
+    }
+}

@@ -1,0 +1,90 @@
+package org.hito.dashboard.web;
+
+import java.util.List;
+import org.hito.dashboard.Overview;
+import org.hito.initiative.BesideOverview;
+import org.hito.initiative.EndTold;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.InitiativeStatus;
+import org.hito.initiative.PlanInSight;
+import org.hito.platform.Ids;
+import org.hito.platform.web.Moments;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+
+/** Where an initiative is, what is next, who has it and what was decided; and the rounds about it. */
+@Controller
+class InitiativePage {
+
+    private final InitiativeAccess access;
+    private final InitiativeFrames frames;
+    private final Overview overview;
+    private final PlanInSight plan;
+    private final Moments moments;
+    private final ObjectProvider<BesideOverview> beside;
+    private final ObjectProvider<EndTold> ends;
+
+    InitiativePage(
+            InitiativeAccess access,
+            InitiativeFrames frames,
+            Overview overview,
+            PlanInSight plan,
+            Moments moments,
+            ObjectProvider<BesideOverview> beside,
+            ObjectProvider<EndTold> ends) {
+        this.access = access;
+        this.frames = frames;
+        this.overview = overview;
+        this.plan = plan;
+        this.moments = moments;
+        this.beside = beside;
+        this.ends = ends;
+    }
+
+    @GetMapping("/initiatives/{id}")
+    String overview(@PathVariable String id, Model model) {
+        Initiative initiative = access.visible(Ids.ofInitiative(id));
+        model.addAttribute("initiative", frames.of(initiative));
+        model.addAttribute("phases", frames.line(initiative));
+        model.addAttribute("glance", overview.of(initiative));
+        model.addAttribute("today", moments.today());
+        List<PlanInSight.Dates> dates = plan.of(initiative);
+        model.addAttribute("dates", dates);
+        model.addAttribute("replannable", dates.stream().anyMatch(it -> it.reached() == null));
+        model.addAttribute("held", initiative.status() == InitiativeStatus.ON_HOLD);
+        boolean closed = initiative.status() == InitiativeStatus.CLOSED;
+        model.addAttribute("closed", closed);
+        model.addAttribute("beside", beside(initiative, closed));
+        model.addAttribute(
+                "end",
+                closed
+                        ? ends.stream()
+                                .flatMap(it -> it.end(initiative).stream())
+                                .findFirst()
+                                .orElse(null)
+                        : null);
+        return "portfolio/initiative";
+    }
+
+    /** Nothing is missing any more once the initiative is over. */
+    private List<BesideOverview.Line> beside(Initiative initiative, boolean closed) {
+        return beside.orderedStream()
+                .flatMap(it -> it.beside(initiative).stream())
+                .filter(it -> !closed || !it.waits())
+                .toList();
+    }
+
+    @GetMapping("/initiatives/{id}/council")
+    String council(@PathVariable String id, Model model) {
+        Initiative initiative = access.visible(Ids.ofInitiative(id));
+        model.addAttribute("initiative", frames.of(initiative));
+        model.addAttribute("rounds", overview.rounds(initiative.id()));
+        model.addAttribute("conditions", overview.conditions(initiative.id()));
+        return "portfolio/council";
+    }
+}

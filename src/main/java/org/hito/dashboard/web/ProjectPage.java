@@ -1,0 +1,137 @@
+package org.hito.dashboard.web;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.hito.dashboard.LiveDiagram;
+import org.hito.dashboard.ProjectHistory;
+import org.hito.dashboard.next.NextSteps;
+import org.hito.document.DocumentView;
+import org.hito.document.Documents;
+import org.hito.platform.Ids;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.hito.project.money.RecordSpending;
+import org.hito.project.money.Spending;
+import org.hito.project.money.Spendings;
+import org.hito.project.paper.GateLine;
+import org.hito.project.paper.ProjectView;
+import org.hito.project.paper.ReadProject;
+import org.hito.project.register.Project;
+import org.hito.project.register.ProjectAccess;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** A project at a glance: before which gate it stands, who has what is next, its money and what was decided; its history and diagrams. */
+@Controller
+@RequestMapping("/projects/{id}")
+class ProjectPage {
+
+    private static final int SPENDINGS = 10;
+
+    private final ReadProject read;
+    private final ProjectAccess access;
+    private final Spendings spendings;
+    private final Documents documents;
+    private final RecordSpending spend;
+    private final NextSteps nextSteps;
+    private final ProjectHistory history;
+    private final FoldedHistory folded;
+    private final LiveDiagram diagrams;
+
+    ProjectPage(
+            ReadProject read,
+            ProjectAccess access,
+            Spendings spendings,
+            Documents documents,
+            RecordSpending spend,
+            NextSteps nextSteps,
+            ProjectHistory history,
+            FoldedHistory folded,
+            LiveDiagram diagrams) {
+        this.read = read;
+        this.access = access;
+        this.spendings = spendings;
+        this.documents = documents;
+        this.spend = spend;
+        this.nextSteps = nextSteps;
+        this.history = history;
+        this.folded = folded;
+        this.diagrams = diagrams;
+    }
+
+    @GetMapping
+    String project(@PathVariable String id, @RequestParam(required = false) @Nullable String after, Model model) {
+        Project project = visible(id);
+        ProjectView view = shown(project, model);
+        model.addAttribute("way", GateLine.of(view));
+        model.addAttribute(
+                "steps", access.seesWork(project) ? nextSteps.ofProject(project.initiative(), project.id()) : null);
+        PageOf<Spending> spent = spendings.page(project.id(), after, SPENDINGS);
+        model.addAttribute("spendings", spent);
+        model.addAttribute("receipts", access.seesWork(project) ? receipts(project, spent.items()) : null);
+        model.addAttribute("maySpend", spend.leave(project).isGiven());
+        return "portfolio/project";
+    }
+
+    @GetMapping("/history")
+    String history(@PathVariable String id, @RequestParam(required = false) @Nullable String after, Model model) {
+        Project project = visible(id);
+        shown(project, model);
+        var page = history.page(project.id(), true, after, PageLimit.DEFAULT);
+        String path = "/initiatives/" + project.initiative() + "/history/";
+        model.addAttribute("lines", folded.lines(page.items(), it -> path + it.seq()));
+        model.addAttribute("next", page.next());
+        return "portfolio/project-history";
+    }
+
+    @GetMapping({"/diagram", "/diagram/{process}"})
+    String diagram(@PathVariable String id, @PathVariable(required = false) @Nullable String process, Model model) {
+        Project project = visible(id);
+        shown(project, model);
+        model.addAttribute("shown", diagrams.show(diagrams.of(project), process));
+        return "portfolio/project-diagram";
+    }
+
+    /** The panel beside the picture, or a page of its own without script. */
+    @GetMapping("/diagram/{process}/steps/{element}")
+    String step(
+            @PathVariable String id,
+            @PathVariable String process,
+            @PathVariable String element,
+            @RequestHeader(name = "HX-Request", required = false) @Nullable String fragment,
+            Model model) {
+        Project project = visible(id);
+        shown(project, model);
+        model.addAttribute("back", "/projects/" + project.id() + "/diagram/" + process);
+        model.addAttribute("step", diagrams.step(diagrams.of(project), process, element));
+        return fragment == null ? "portfolio/step" : "portfolio/step :: panel(step=${step}, level=2)";
+    }
+
+    /** Names of the files that stand behind them, by id. */
+    private Map<String, String> receipts(Project project, List<Spending> spent) {
+        return documents
+                .views(
+                        project.initiative(),
+                        spent.stream().flatMap(it -> it.evidence().stream()).toList())
+                .stream()
+                .collect(Collectors.toMap(it -> it.id().toString(), DocumentView::name));
+    }
+
+    private Project visible(String id) {
+        return access.visible(Ids.of(id, "problem.project-not-found"));
+    }
+
+    private ProjectView shown(Project project, Model model) {
+        ProjectView view = read.view(project);
+        model.addAttribute("project", view);
+        model.addAttribute("seesWork", access.seesWork(project));
+        return view;
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * Models, forms and decision tables of a region, which replace those that come with Hito or stand beside them: read from a folder,
- * held to what Hito can run and to the method, and never lost by a start without the folder.
- */
-@NullMarked
-package org.hito.engine.region;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package org.hito.finding;
-
-import java.time.LocalDate;
-import java.util.UUID;
-import org.jspecify.annotations.Nullable;
-
-/** What an auditor writes down. */
-record WriteFindingForm(String title, String words, UUID owner, LocalDate due, @Nullable String entry) {}

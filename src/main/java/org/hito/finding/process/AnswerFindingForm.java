@@ -1,6 +1,0 @@
-package org.hito.finding.process;
-
-import org.jspecify.annotations.Nullable;
-
-/** What the owner of a finding says to it. */
-public record AnswerFindingForm(@Nullable String finding, @Nullable String missing, String answer) {}

@@ -1,0 +1,80 @@
+package org.hito.firms.abroad;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.Organisation;
+import org.hito.platform.web.Moments;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+
+/** On the page of a firm stands its way abroad, market by market. */
+@Component
+@Order(6)
+class AbroadOfFirm implements AboutOrganisation {
+
+    private final Markets markets;
+    private final Moments moments;
+    private final MessageSource messages;
+
+    AbroadOfFirm(Markets markets, Moments moments, MessageSource messages) {
+        this.markets = markets;
+        this.moments = moments;
+        this.messages = messages;
+    }
+
+    @Override
+    public Optional<Section> about(Organisation organisation) {
+        return section(markets.ofFirm(organisation.id()), true);
+    }
+
+    @Override
+    public Optional<Section> toItself(Organisation organisation) {
+        return section(markets.ofItself(organisation.id()), false);
+    }
+
+    private Optional<Section> section(List<MarketStep> steps, boolean led) {
+        if (steps.isEmpty()) {
+            return Optional.empty();
+        }
+        List<MarketStep> selling = Markets.standing(steps).stream()
+                .filter(it -> it.stage() != MarketStage.NOT_YET)
+                .toList();
+        return Optional.of(new Section(
+                Topic.SOLD,
+                text("business.abroad"),
+                selling.stream()
+                        .map(it -> text("business.abroad.in." + it.stage(), it.marketName()))
+                        .collect(Collectors.collectingAndThen(Collectors.joining(" · "), AbroadOfFirm::unlessBlank)),
+                steps.stream().map(it -> line(it, led)).toList(),
+                selling.isEmpty()
+                        ? List.of()
+                        : List.of(new Figure(
+                                String.valueOf(selling.size()), text("business.abroad.number", selling.size())))));
+    }
+
+    private static @Nullable String unlessBlank(String text) {
+        return text.isEmpty() ? null : text;
+    }
+
+    private Line line(MarketStep it, boolean led) {
+        MarketStep.Help help = it.help();
+        return new Line(
+                it.marketName() + ": " + it.evidence(),
+                Stream.of(moments.day(it.reachedOn()), help == null ? "" : text("business.abroad.helped", help.name()))
+                        .filter(words -> !words.isEmpty())
+                        .collect(Collectors.joining(" · ")),
+                it.stage().name(),
+                led ? "/initiatives/" + it.initiative() + "/markets" : null,
+                it.reachedOn());
+    }
+
+    private String text(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

@@ -1,0 +1,69 @@
+package org.hito.firms.abroad;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeAccess.Sight;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.TeamAccess;
+import org.springframework.stereotype.Component;
+
+/** Where firms stand abroad, for the team of their initiative and the auditor. */
+@Component
+public class Markets {
+
+    private final MarketStepTable table;
+    private final Initiatives initiatives;
+    private final InitiativeAccess access;
+    private final TeamAccess team;
+
+    Markets(MarketStepTable table, Initiatives initiatives, InitiativeAccess access, TeamAccess team) {
+        this.table = table;
+        this.initiatives = initiatives;
+        this.access = access;
+        this.team = team;
+    }
+
+    /** Every step of an initiative, the newest first. */
+    public List<MarketStep> steps(UUID initiative) {
+        access.atWork(initiative);
+        return table.of(initiative);
+    }
+
+    /** The last step of each firm in each market: where it stands. */
+    public static List<MarketStep> standing(Collection<MarketStep> newestFirst) {
+        Map<List<Object>, MarketStep> last = new LinkedHashMap<>();
+        newestFirst.forEach(it -> last.putIfAbsent(List.of(it.firm().id(), it.market()), it));
+        return List.copyOf(last.values());
+    }
+
+    /** Steps of a firm in initiatives whose work the acting person sees. */
+    public List<MarketStep> ofFirm(UUID organisation) {
+        return table.ofFirm(organisation).stream()
+                .collect(Collectors.groupingBy(MarketStep::initiative, LinkedHashMap::new, Collectors.toList()))
+                .entrySet()
+                .stream()
+                .filter(it -> sees(it.getKey()))
+                .flatMap(it -> it.getValue().stream())
+                .toList();
+    }
+
+    /** All of them, for the firm itself. */
+    List<MarketStep> ofItself(UUID organisation) {
+        return table.ofFirm(organisation);
+    }
+
+    /** Whether the acting person records steps there. */
+    public boolean records(UUID initiative) {
+        return team.leave(initiative).isGiven();
+    }
+
+    private boolean sees(UUID initiative) {
+        Sight sight = access.sight(initiatives.get(initiative));
+        return sight == Sight.TEAM || sight == Sight.AUDIT;
+    }
+}

@@ -1,0 +1,74 @@
+package org.hito.firms.anchor;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeAccess.Sight;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.NotFound;
+import org.hito.platform.past.Past;
+import org.springframework.stereotype.Component;
+
+/** Anchor firms as they are read: what firms buy from each other is for the team of the initiative and for the auditor. */
+@Component
+public class AnchorFirms {
+
+    static final String UNKNOWN = "problem.anchor-not-found";
+
+    private final AnchorTable table;
+    private final Initiatives initiatives;
+    private final InitiativeAccess access;
+    private final TeamAccess team;
+    private final Past past;
+
+    AnchorFirms(AnchorTable table, Initiatives initiatives, InitiativeAccess access, TeamAccess team, Past past) {
+        this.table = table;
+        this.initiatives = initiatives;
+        this.access = access;
+        this.team = team;
+        this.past = past;
+    }
+
+    /** Those that pull others today, by name. */
+    public List<AnchorFirm> of(UUID initiative) {
+        access.atWork(initiative);
+        return table.of(initiative).stream().filter(it -> !it.pulls().isEmpty()).toList();
+    }
+
+    /** Where a firm pulls or is pulled, as far as the acting person sees it. */
+    List<AnchorFirm> withFirm(UUID organisation) {
+        return table.withFirm(organisation).stream()
+                .filter(it -> sees(it.initiative()))
+                .toList();
+    }
+
+    /** All of that, for the firm itself. */
+    List<AnchorFirm> allWithFirm(UUID organisation) {
+        return table.withFirm(organisation);
+    }
+
+    /** Every version of one, the last first; for others it does not exist. */
+    public List<AnchorFirm> versions(UUID id) {
+        return past.there("business_anchor", id, () -> known(id));
+    }
+
+    private List<AnchorFirm> known(UUID id) {
+        List<AnchorFirm> versions = table.versions(id);
+        if (versions.isEmpty() || !sees(versions.get(0).initiative())) {
+            throw new NotFound(UNKNOWN);
+        }
+        return versions;
+    }
+
+    /** Whether the acting person records them there. */
+    public boolean records(UUID initiative) {
+        return team.leave(initiative).isGiven();
+    }
+
+    /** Whether the acting person reads them there. */
+    public boolean sees(UUID initiative) {
+        Sight sight = access.sight(initiatives.get(initiative));
+        return sight == Sight.TEAM || sight == Sight.AUDIT;
+    }
+}

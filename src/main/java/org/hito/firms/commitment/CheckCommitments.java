@@ -1,0 +1,192 @@
+package org.hito.firms.commitment;
+
+import java.math.BigDecimal;
+import java.time.Clock;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.audit.Stream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.firms.commitment.FollowedCommitment.Result;
+import org.hito.initiative.TeamAccess;
+import org.hito.organisation.register.Commitment;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.NotFound;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.StartForms;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Says what became of commitments: the task asks about all of a day, and the team tells or corrects one at any time. */
+@Component
+public class CheckCommitments extends StartForms.About<FollowedCommitment> {
+
+    private static final String FORM = "check-commitments";
+
+    private final Commitments commitments;
+    private final CommitmentTable table;
+    private final CommitmentChecks checks;
+    private final TeamAccess team;
+    private final Trail trail;
+    private final CurrentActor currentActor;
+    private final JsonMapper json;
+    private final Clock clock;
+
+    CheckCommitments(
+            StartForms forms,
+            Commitments commitments,
+            CommitmentTable table,
+            CommitmentChecks checks,
+            TeamAccess team,
+            Trail trail,
+            CurrentActor currentActor,
+            JsonMapper json,
+            Clock clock) {
+        super(forms);
+        this.commitments = commitments;
+        this.table = table;
+        this.checks = checks;
+        this.team = team;
+        this.trail = trail;
+        this.currentActor = currentActor;
+        this.json = json;
+        this.clock = clock;
+    }
+
+    @Override
+    public String formId() {
+        return FORM;
+    }
+
+    /** @param commitment of which one wants to say what became of it */
+    @Override
+    public FormPrefill prefill(@Nullable UUID commitment) {
+        if (commitment == null) {
+            throw new NotFound(Commitments.UNKNOWN);
+        }
+        FollowedCommitment it = commitments.get(commitment);
+        team.mustRecord(it.initiative());
+        return rows(List.of(it));
+    }
+
+    /** What the task begins with. */
+    public FormPrefill asked(UUID ask) {
+        return rows(commitments.asked(ask));
+    }
+
+    private FormPrefill rows(List<FollowedCommitment> all) {
+        ObjectNode data = json.createObjectNode();
+        ArrayNode rows = data.putArray("commitments");
+        for (FollowedCommitment it : all) {
+            Commitment made = it.commitment();
+            ObjectNode row = rows.addObject()
+                    .put("what", made.actor() + ": " + made.description())
+                    .put("kind", made.kind().name());
+            if (made.currency() != null) {
+                row.put("currency", made.currency());
+            }
+            if (it.result() != null) {
+                known(row, it.result());
+            }
+        }
+        return FormPrefill.of(data);
+    }
+
+    private static void known(ObjectNode row, Result it) {
+        row.put("kept", it.kept().name());
+        if (it.hours() != null) {
+            row.put("hours", it.hours());
+        }
+        if (it.amount() != null) {
+            row.put("amount", it.amount());
+        }
+        if (it.words() != null) {
+            row.put("words", it.words());
+        }
+    }
+
+    @Override
+    @Transactional
+    public FollowedCommitment submitted(UUID id, ObjectNode sent) {
+        CheckCommitmentsForm form =
+                forms.accept(handed(id), sent, null, CheckCommitmentsForm.class).form();
+        FollowedCommitment it = commitments.get(id);
+        CheckCommitmentsForm.Row told = form.commitments().get(0);
+        // saved as it was, nothing was corrected
+        if (!says(it.result(), told)) {
+            keep(it, told);
+        }
+        checks.told(it.initiative());
+        return commitments.get(id);
+    }
+
+    private static boolean says(@Nullable Result it, CheckCommitmentsForm.Row told) {
+        return it != null
+                && it.kept() == told.kept()
+                && same(it.hours(), told.hours())
+                && same(it.amount(), told.amount())
+                && Objects.equals(it.words(), told.words());
+    }
+
+    private static boolean same(@Nullable BigDecimal one, @Nullable BigDecimal other) {
+        return one == null ? other == null : other != null && one.compareTo(other) == 0;
+    }
+
+    /** The answers to a task, row by row. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void told(UUID ask, CheckCommitmentsForm form) {
+        List<FollowedCommitment> asked = commitments.asked(ask);
+        for (int i = 0; i < asked.size(); i++) {
+            keep(asked.get(i), form.commitments().get(i));
+        }
+        checks.settled(ask);
+    }
+
+    private void keep(FollowedCommitment it, CheckCommitmentsForm.Row told) {
+        table.add(
+                it.id(),
+                new Result(
+                        told.kept(),
+                        told.hours(),
+                        told.amount(),
+                        told.words(),
+                        currentActor.person(),
+                        clock.instant()));
+        TrailEntry entry = TrailEntry.of(
+                        Stream.initiative(it.initiative()),
+                        switch (told.kept()) {
+                            case YES -> "business.commitment-kept";
+                            case PARTLY -> "business.commitment-partly-kept";
+                            case NO -> "business.commitment-not-kept";
+                        })
+                .with("commitment", it.id().toString())
+                .with("name", it.by().name())
+                .with("description", it.commitment().description());
+        Result before = it.result();
+        trail.record(
+                before == null
+                        ? entry.with("hours", told.hours())
+                                .with("amount", told.amount())
+                                .with("words", told.words())
+                        : corrected(entry, before, told));
+    }
+
+    /** With both sides of all that was said: whoever reads the entry sees what it takes back. */
+    private static TrailEntry corrected(TrailEntry entry, Result before, CheckCommitmentsForm.Row told) {
+        TrailEntry corrected = entry.with("was", before.kept().standing.name())
+                .with("became", told.kept().standing.name());
+        corrected = sides(corrected, "hours", before.hours(), told.hours());
+        corrected = sides(corrected, "amount", before.amount(), told.amount());
+        return sides(corrected, "words", before.words(), told.words());
+    }
+
+    private static TrailEntry sides(TrailEntry entry, String key, @Nullable Object before, @Nullable Object now) {
+        return before == null && now == null ? entry.with(key, null) : entry.changed(key, before, now);
+    }
+}

@@ -1,0 +1,129 @@
+package org.hito.firms.commitment;
+
+import jakarta.annotation.PreDestroy;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.initiative.InitiativeClosed;
+import org.hito.platform.Actor;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.RegularWork;
+import org.hito.workflow.engine.Processes;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Once the day of commitments has passed a task asks the director what became of them: one for all of the same day. */
+@Component
+public class CommitmentChecks {
+
+    public static final String PROCESS = "commitment-check";
+
+    private static final String TOLD = "business.commitments-told";
+    private static final Duration FIRST = Duration.ofMinutes(25);
+
+    private final CommitmentTable table;
+    private final Processes processes;
+    private final CommunityCalendar calendar;
+    private final CurrentActor currentActor;
+    private final TransactionTemplate transaction;
+    private final Clock clock;
+    private final RegularWork work = new RegularWork("commitments", "Nobody could be asked what became of commitments");
+
+    CommitmentChecks(
+            CommitmentTable table,
+            Processes processes,
+            CommunityCalendar calendar,
+            CurrentActor currentActor,
+            TransactionTemplate transaction,
+            Clock clock) {
+        this.table = table;
+        this.processes = processes;
+        this.calendar = calendar;
+        this.currentActor = currentActor;
+        this.transaction = transaction;
+        this.clock = clock;
+    }
+
+    @EventListener
+    void start(ApplicationReadyEvent event) {
+        work.begin(FIRST, this::ask);
+    }
+
+    @PreDestroy
+    void stop() {
+        work.stop();
+    }
+
+    /** Each initiative by itself; a second node finds them asked. */
+    public void ask() {
+        Map<UUID, List<UUID>> due = table.due(calendar.today()).stream()
+                .collect(Collectors.groupingBy(
+                        CommitmentTable.Due::initiative,
+                        Collectors.mapping(CommitmentTable.Due::commitment, Collectors.toList())));
+        if (!due.isEmpty()) {
+            currentActor.as(Actor.PROCESS, () -> {
+                due.forEach((initiative, commitments) -> transaction.executeWithoutResult(status -> {
+                    if (!begin(initiative, commitments)) {
+                        status.setRollbackOnly();
+                    }
+                }));
+                return due;
+            });
+        }
+    }
+
+    private boolean begin(UUID initiative, List<UUID> commitments) {
+        UUID ask = UUID.randomUUID();
+        if (!table.ask(ask, initiative, commitments, clock.instant())) {
+            return false;
+        }
+        processes.start(PROCESS, ask.toString(), Map.of("initiativeId", initiative.toString()));
+        return true;
+    }
+
+    public UUID initiative(UUID ask) {
+        return table.initiative(ask);
+    }
+
+    public Instant askedAt(UUID ask) {
+        return table.askedAt(ask);
+    }
+
+    /** Its own task is done. */
+    void settled(UUID ask) {
+        table.close(ask, clock.instant());
+    }
+
+    /** A task that has nothing left to ask goes. */
+    void told(UUID initiative) {
+        for (UUID ask : table.open(initiative)) {
+            List<UUID> asked = table.asked(ask);
+            Set<UUID> known = table.results(asked).keySet();
+            if (known.containsAll(asked)) {
+                end(ask);
+            }
+        }
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(InitiativeClosed event) {
+        table.open(event.initiative()).forEach(this::end);
+    }
+
+    private void end(UUID ask) {
+        if (table.close(ask, clock.instant())) {
+            processes.tell(TOLD, PROCESS, ask.toString(), Map.of());
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package org.hito.firms.commitment;
+
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.firms.commitment.FollowedCommitment.Result;
+import org.hito.platform.Rows;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Rows of what became of commitments, and of the tasks that ask for it. */
+@Component
+class CommitmentTable {
+
+    private record Told(UUID commitment, Result result) {}
+
+    /** A commitment that is to be asked about. */
+    record Due(UUID commitment, UUID initiative) {}
+
+    private static final Rows<Told> TOLD = Rows.of(Told.class);
+    private static final Rows<Due> DUE = Rows.of(Due.class);
+
+    private final JdbcClient jdbc;
+
+    CommitmentTable(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** The last word on each of these on which there is one. */
+    Map<UUID, Result> results(Collection<UUID> commitments) {
+        return jdbc
+                .sql(
+                        """
+                        SELECT DISTINCT ON (commitment) commitment, kept AS result_kept, hours AS result_hours,
+                          amount AS result_amount, words AS result_words, person AS result_person, at AS result_at
+                        FROM business_commitment_result WHERE commitment = ANY (?) ORDER BY commitment, number DESC
+                        """)
+                .param(commitments.toArray(UUID[]::new))
+                .query(TOLD)
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Told::commitment, Told::result));
+    }
+
+    void add(UUID commitment, Result it) {
+        jdbc.sql(
+                        """
+                        INSERT INTO business_commitment_result (id, commitment, kept, hours, amount, words, person, at)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+                        """)
+                .param(UUID.randomUUID())
+                .param(commitment)
+                .param(it.kept().name())
+                .param(it.hours())
+                .param(it.amount())
+                .param(it.words())
+                .param(it.person())
+                .param(Timestamp.from(it.at()))
+                .update();
+    }
+
+    /** Commitments whose day has passed, on which there is no word and about which nobody was asked. */
+    List<Due> due(LocalDate today) {
+        return jdbc.sql(
+                        """
+                        SELECT c.id AS commitment, c.initiative FROM actor_commitment c
+                        JOIN initiative i ON i.id = c.initiative JOIN actor a ON a.id = c.actor
+                        WHERE c.until < ? AND NOT c.dropped AND i.status NOT IN ('ON_HOLD', 'CLOSED')
+                          AND NOT EXISTS (SELECT 1 FROM business_commitment_result r WHERE r.commitment = c.id)
+                          AND NOT EXISTS (SELECT 1 FROM business_commitment_asked q WHERE q.commitment = c.id)
+                        ORDER BY c.initiative, lower(a.name), c.position
+                        """)
+                .param(today)
+                .query(DUE)
+                .list();
+    }
+
+    /** False where another node has asked about one of them meanwhile. */
+    boolean ask(UUID ask, UUID initiative, List<UUID> commitments, Instant now) {
+        jdbc.sql("INSERT INTO business_commitment_ask (id, initiative, asked_at) VALUES (?, ?, ?)")
+                .params(ask, initiative, Timestamp.from(now))
+                .update();
+        int asked = 0;
+        for (UUID it : commitments) {
+            asked += jdbc.sql(
+                            """
+                            INSERT INTO business_commitment_asked (commitment, ask, position) VALUES (?, ?, ?)
+                            ON CONFLICT (commitment) DO NOTHING
+                            """)
+                    .params(it, ask, asked)
+                    .update();
+        }
+        return asked == commitments.size();
+    }
+
+    UUID initiative(UUID ask) {
+        return jdbc.sql("SELECT initiative FROM business_commitment_ask WHERE id = ?")
+                .param(ask)
+                .query(UUID.class)
+                .single();
+    }
+
+    Instant askedAt(UUID ask) {
+        return jdbc.sql("SELECT asked_at FROM business_commitment_ask WHERE id = ?")
+                .param(ask)
+                .query(Timestamp.class)
+                .single()
+                .toInstant();
+    }
+
+    /** In the order of the rows. */
+    List<UUID> asked(UUID ask) {
+        return jdbc.sql("SELECT commitment FROM business_commitment_asked WHERE ask = ? ORDER BY position")
+                .param(ask)
+                .query(UUID.class)
+                .list();
+    }
+
+    List<UUID> open(UUID initiative) {
+        return jdbc.sql("SELECT id FROM business_commitment_ask WHERE initiative = ? AND closed_at IS NULL")
+                .param(initiative)
+                .query(UUID.class)
+                .list();
+    }
+
+    /** False where it was closed already. */
+    boolean close(UUID ask, Instant now) {
+        return jdbc.sql("UPDATE business_commitment_ask SET closed_at = ? WHERE id = ? AND closed_at IS NULL")
+                        .params(Timestamp.from(now), ask)
+                        .update()
+                == 1;
+    }
+}

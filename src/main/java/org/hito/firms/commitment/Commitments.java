@@ -1,0 +1,112 @@
+package org.hito.firms.commitment;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.firms.commitment.FollowedCommitment.Result;
+import org.hito.firms.need.Need;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.TeamAccess;
+import org.hito.organisation.register.MadeCommitments;
+import org.hito.organisation.register.MadeCommitments.Made;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.NotFound;
+import org.hito.platform.past.Past;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Commitments with what became of them: whoever sees the register of the initiative, which names them, reads it. */
+@Component
+public class Commitments {
+
+    static final String UNKNOWN = "problem.commitment-not-found";
+
+    private final MadeCommitments made;
+    private final CommitmentTable table;
+    private final Initiatives initiatives;
+    private final InitiativeAccess access;
+    private final TeamAccess team;
+    private final CommunityCalendar calendar;
+    private final Past past;
+
+    Commitments(
+            MadeCommitments made,
+            CommitmentTable table,
+            Initiatives initiatives,
+            InitiativeAccess access,
+            TeamAccess team,
+            CommunityCalendar calendar,
+            Past past) {
+        this.made = made;
+        this.table = table;
+        this.initiatives = initiatives;
+        this.access = access;
+        this.team = team;
+        this.calendar = calendar;
+        this.past = past;
+    }
+
+    /** By the name of who made them. */
+    public List<FollowedCommitment> of(UUID initiative) {
+        access.visible(initiative);
+        return followed(made.of(initiative));
+    }
+
+    /** Those of an organisation that the acting person sees. */
+    List<FollowedCommitment> ofOrganisation(UUID organisation) {
+        return followed(made.ofOrganisation(organisation).stream()
+                .filter(it -> access.seesMoreThanName(initiatives.get(it.initiative())))
+                .toList());
+    }
+
+    /** All of an organisation, for itself. */
+    List<FollowedCommitment> allOfOrganisation(UUID organisation) {
+        return followed(made.ofOrganisation(organisation));
+    }
+
+    /** For those who do not see its initiative it does not exist. */
+    public FollowedCommitment get(UUID id) {
+        return past.there("actor_commitment", id, () -> known(id));
+    }
+
+    private FollowedCommitment known(UUID id) {
+        Made found = made.find(id).orElseThrow(() -> new NotFound(UNKNOWN));
+        team.mustSee(found.initiative(), UNKNOWN);
+        return followed(List.of(found)).get(0);
+    }
+
+    /** Those that a task asks about, in the order of its rows. */
+    List<FollowedCommitment> asked(UUID ask) {
+        return followed(
+                table.asked(ask).stream().map(it -> made.find(it).orElseThrow()).toList());
+    }
+
+    /** Whether the acting person says there what became of them. */
+    public boolean records(UUID initiative) {
+        return team.leave(initiative).isGiven();
+    }
+
+    private List<FollowedCommitment> followed(List<Made> found) {
+        Map<UUID, Result> results = table.results(found.stream().map(Made::id).toList());
+        return found.stream()
+                .map(it -> new FollowedCommitment(
+                        it.id(),
+                        it.initiative(),
+                        new Need.Firm(it.organisation(), it.commitment().actor()),
+                        it.commitment(),
+                        standing(it, results.get(it.id())),
+                        results.get(it.id())))
+                .toList();
+    }
+
+    private CommitmentStanding standing(Made it, @Nullable Result result) {
+        if (result != null) {
+            return result.kept().standing;
+        }
+        var until = it.commitment().until();
+        return until != null && until.isBefore(calendar.today())
+                ? CommitmentStanding.TO_TELL
+                : CommitmentStanding.RUNNING;
+    }
+}

@@ -1,0 +1,37 @@
+package org.hito.firms.commitment.process;
+
+import java.util.Map;
+import java.util.UUID;
+import org.hito.firms.commitment.CheckCommitments;
+import org.hito.firms.commitment.CheckCommitmentsForm;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskFacts;
+import org.springframework.stereotype.Component;
+
+/** Hands out the commitments whose day has passed, and keeps what became of each. */
+@Component
+class CheckCommitmentsHandler implements FormHandler<CheckCommitmentsForm> {
+
+    private final CheckCommitments check;
+
+    CheckCommitmentsHandler(CheckCommitments check) {
+        this.check = check;
+    }
+
+    @Override
+    public boolean beginsWithLastEntry() {
+        return false;
+    }
+
+    @Override
+    public FormPrefill prefill(TaskFacts task) {
+        return check.asked(UUID.fromString(task.businessKey()));
+    }
+
+    @Override
+    public Map<String, Object> submitted(TaskFacts task, CheckCommitmentsForm form) {
+        check.told(UUID.fromString(task.businessKey()), form);
+        return Map.of();
+    }
+}

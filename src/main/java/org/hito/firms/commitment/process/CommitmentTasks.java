@@ -1,0 +1,39 @@
+package org.hito.firms.commitment.process;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.firms.commitment.CommitmentChecks;
+import org.hito.platform.WorkingDays;
+import org.hito.workflow.task.TaskScope;
+import org.hito.workflow.task.TaskScopes;
+import org.springframework.stereotype.Component;
+
+/** Tasks about commitments are for the director of the initiative. */
+@Component
+class CommitmentTasks implements TaskScopes {
+
+    /** Working days in which the director should know (ours). */
+    private static final int TO_TELL = 10;
+
+    private final CommitmentChecks checks;
+    private final WorkingDays days;
+
+    CommitmentTasks(CommitmentChecks checks, WorkingDays days) {
+        this.checks = checks;
+        this.days = days;
+    }
+
+    @Override
+    public Set<String> processes() {
+        return Set.of(CommitmentChecks.PROCESS);
+    }
+
+    @Override
+    public TaskScope scope(String process, String businessKey) {
+        UUID ask = UUID.fromString(businessKey);
+        UUID initiative = checks.initiative(ask);
+        return new TaskScope(
+                initiative, null, days.endOfWorkingDay(TO_TELL, checks.askedAt(ask)), Map.of("director", initiative));
+    }
+}

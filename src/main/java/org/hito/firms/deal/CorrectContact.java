@@ -1,0 +1,101 @@
+package org.hito.firms.deal;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.firms.encounter.Encounter;
+import org.hito.firms.encounter.EncounterChange.About;
+import org.hito.firms.encounter.EncounterChanges;
+import org.hito.firms.encounter.Encounters;
+import org.hito.form.FieldError;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.StartForms;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A contact that was agreed otherwise, or not at all. */
+@Component
+public class CorrectContact extends CorrectResult<AgreedContact, CorrectContactForm> {
+    private final JsonMapper json;
+
+    CorrectContact(
+            StartForms forms,
+            Encounters encounters,
+            EncounterChanges changes,
+            EncounterFirms firms,
+            DealTable table,
+            JsonMapper json) {
+        super(forms, "correct-contact", About.CONTACT, CorrectContactForm.class, encounters, changes, firms, table);
+        this.json = json;
+    }
+
+    @Override
+    @Nullable
+    UUID encounterOf(UUID id) {
+        return table.encounterOfContact(id);
+    }
+
+    @Override
+    AgreedContact find(Encounter encounter, UUID id) {
+        return table.contacts(encounter.id()).stream()
+                .filter(it -> it.id().equals(id))
+                .findFirst()
+                .orElseThrow(Encounters::unknown);
+    }
+
+    @Override
+    FormPrefill as(AgreedContact it) {
+        return FormPrefill.of(json.createObjectNode()
+                .put("firm", it.firm().id().toString())
+                .put("other", it.other().name())
+                .put("agreed", it.agreed()));
+    }
+
+    @Override
+    List<FieldError> wrong(Encounter encounter, AgreedContact before, CorrectContactForm form) {
+        return firms.withItself(encounter, requireNonNull(form.firm()), "other", requireNonNull(form.other()));
+    }
+
+    @Override
+    AgreedContact corrected(Encounter encounter, AgreedContact before, CorrectContactForm form) {
+        return new AgreedContact(
+                before.id(),
+                firms.firm(requireNonNull(form.firm())),
+                firms.party(encounter, requireNonNull(form.other())),
+                requireNonNull(form.agreed()).strip(),
+                before.at());
+    }
+
+    @Override
+    void keep(AgreedContact now) {
+        table.correct(now);
+    }
+
+    @Override
+    void remove(UUID id) {
+        table.removeContact(id);
+    }
+
+    @Override
+    String name(AgreedContact it) {
+        return it.firm().name();
+    }
+
+    @Override
+    Map<String, @Nullable Object> terms(AgreedContact it) {
+        return DealTrail.terms(it);
+    }
+
+    @Override
+    Map<String, @Nullable String> answers(AgreedContact it) {
+        Map<String, @Nullable String> answers = new LinkedHashMap<>();
+        answers.put("firm", it.firm().name());
+        answers.put("other", it.other().name());
+        answers.put("agreed", it.agreed());
+        return answers;
+    }
+}

@@ -1,0 +1,123 @@
+package org.hito.firms.deal;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.firms.encounter.Encounter;
+import org.hito.firms.encounter.EncounterChange.About;
+import org.hito.firms.encounter.EncounterChanges;
+import org.hito.firms.encounter.Encounters;
+import org.hito.form.FieldError;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.StartForms;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A deal with a wrong amount, or one that never was. What a firm told by itself never says to whom it sold what. */
+@Component
+public class CorrectDeal extends CorrectResult<Deal, CorrectDealForm> {
+    private static final Map<String, String> BY_FIRM = Map.of("buyer", "=true", "what", "=true");
+
+    private final JsonMapper json;
+
+    CorrectDeal(
+            StartForms forms,
+            Encounters encounters,
+            EncounterChanges changes,
+            EncounterFirms firms,
+            DealTable table,
+            JsonMapper json) {
+        super(forms, "correct-deal", About.DEAL, CorrectDealForm.class, encounters, changes, firms, table);
+        this.json = json;
+    }
+
+    @Override
+    @Nullable
+    UUID encounterOf(UUID id) {
+        return table.encounterOfDeal(id);
+    }
+
+    @Override
+    Deal find(Encounter encounter, UUID id) {
+        return table.of(encounter.id()).stream()
+                .filter(it -> it.id().equals(id))
+                .findFirst()
+                .orElseThrow(Encounters::unknown);
+    }
+
+    @Override
+    FormPrefill as(Deal it) {
+        ObjectNode data = json.createObjectNode()
+                .put("seller", it.seller().id().toString())
+                .put("buyer", it.buyer() == null ? null : it.buyer().name())
+                .put("what", it.what())
+                .put("amount", it.amount())
+                .put("currency", it.currency())
+                .put("day", it.day().toString());
+        return new FormPrefill(data, Map.of(), it.byFirm() ? BY_FIRM : Map.of());
+    }
+
+    @Override
+    List<FieldError> between(Encounter encounter, Answers answers) {
+        return answers.notBefore("day", encounter.firstDay());
+    }
+
+    @Override
+    List<FieldError> wrong(Encounter encounter, Deal before, CorrectDealForm form) {
+        return before.byFirm()
+                ? List.of()
+                : firms.withItself(encounter, requireNonNull(form.seller()), "buyer", requireNonNull(form.buyer()));
+    }
+
+    @Override
+    Deal corrected(Encounter encounter, Deal before, CorrectDealForm form) {
+        return new Deal(
+                before.id(),
+                before.encounter(),
+                firms.firm(requireNonNull(form.seller())),
+                form.buyer() == null ? null : firms.party(encounter, form.buyer()),
+                form.what() == null ? null : form.what().strip(),
+                requireNonNull(form.amount()),
+                requireNonNull(form.currency()),
+                requireNonNull(form.day()),
+                before.byFirm(),
+                before.at());
+    }
+
+    @Override
+    void keep(Deal now) {
+        table.correct(now);
+    }
+
+    @Override
+    void remove(UUID id) {
+        table.removeDeal(id);
+    }
+
+    @Override
+    String name(Deal it) {
+        return it.seller().name();
+    }
+
+    @Override
+    Map<String, @Nullable Object> terms(Deal it) {
+        return DealTrail.terms(it);
+    }
+
+    @Override
+    Map<String, @Nullable String> answers(Deal it) {
+        Map<String, @Nullable String> answers = new LinkedHashMap<>();
+        answers.put("seller", it.seller().name());
+        answers.put("buyer", it.buyer() == null ? null : it.buyer().name());
+        answers.put("what", it.what());
+        answers.put("amount", it.amount().stripTrailingZeros().toPlainString() + " " + it.currency());
+        answers.put("day", it.day().toString());
+        return answers;
+    }
+}

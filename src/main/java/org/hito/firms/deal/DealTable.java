@@ -1,0 +1,194 @@
+package org.hito.firms.deal;
+
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.hito.firms.need.Contentment;
+import org.hito.organisation.register.LivingOrganisation;
+import org.hito.platform.ReadOnce;
+import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Rows of what came of encounters; firms that were merged are told by the one that stays. */
+@Component
+class DealTable {
+
+    private static final Rows<Deal> DEAL = Rows.of(Deal.class);
+    private static final Rows<AgreedContact> CONTACT = Rows.of(AgreedContact.class);
+    private static final Rows<Opinion> OPINION = Rows.of(Opinion.class);
+
+    private static final String DEALS =
+            """
+            SELECT d.id, d.encounter, s.id AS seller_id, s.name AS seller_name, b.id AS buyer_id, coalesce(b.name, d.buyer_name) AS buyer_name,
+              d.what, d.amount, d.currency, d.day, d.question IS NOT NULL AS by_firm, d.at
+            FROM encounter_deal d JOIN encounter e ON e.id = d.encounter
+            """
+                    + LivingOrganisation.join("s", "d.seller") + "LEFT " + LivingOrganisation.join("b", "d.buyer");
+    private static final String NEWEST = " ORDER BY d.day DESC, d.at DESC, d.id";
+
+    private static final String CONTACTS =
+            """
+            SELECT c.id, f.id AS firm_id, f.name AS firm_name, b.id AS other_id, coalesce(b.name, c.other_name) AS other_name, c.agreed, c.at
+            FROM encounter_contact c
+            """
+                    + LivingOrganisation.join("f", "c.firm") + "LEFT " + LivingOrganisation.join("b", "c.other");
+
+    private final JdbcClient jdbc;
+
+    DealTable(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** What a firm said of an encounter. */
+    record Opinion(UUID firm, Contentment content, Instant at) {}
+
+    /** Newest first, as all that follow. */
+    List<Deal> of(UUID encounter) {
+        return ReadOnce.read(new Of(encounter), () -> jdbc.sql(DEALS + " WHERE d.encounter = ?" + NEWEST)
+                .param(encounter)
+                .query(DEAL)
+                .list());
+    }
+
+    private record Of(UUID encounter) {}
+
+    List<Deal> ofInitiative(UUID initiative) {
+        return jdbc.sql(DEALS + " WHERE e.initiative = ?" + NEWEST)
+                .param(initiative)
+                .query(DEAL)
+                .list();
+    }
+
+    List<Deal> ofSeller(UUID firm) {
+        return jdbc.sql(DEALS
+                        + " WHERE s.id = :firm AND d.seller = ANY (ARRAY(SELECT id FROM organisation WHERE id = :firm OR merged_into = :firm))"
+                        + NEWEST)
+                .param("firm", firm)
+                .query(DEAL)
+                .list();
+    }
+
+    List<AgreedContact> contacts(UUID encounter) {
+        return jdbc.sql(CONTACTS + " WHERE c.encounter = ? ORDER BY c.at, c.id")
+                .param(encounter)
+                .query(CONTACT)
+                .list();
+    }
+
+    List<Opinion> opinions(UUID initiative) {
+        return jdbc.sql(
+                        """
+                        SELECT q.organisation AS firm, o.content, o.at FROM encounter_opinion o JOIN business_question q ON q.id = o.question
+                        WHERE q.initiative = ?
+                        """)
+                .param(initiative)
+                .query(OPINION)
+                .list();
+    }
+
+    /** @param question that the firm answered by it, or null */
+    void add(Deal it, @Nullable UUID question, @Nullable UUID person) {
+        Party buyer = it.buyer();
+        jdbc.sql(
+                        """
+                        INSERT INTO encounter_deal (id, encounter, seller, buyer, buyer_name, what, amount, currency, day, question, person, at)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                        """)
+                .param(it.id())
+                .param(it.encounter())
+                .param(it.seller().id())
+                .param(buyer == null ? null : buyer.id())
+                .param(buyer == null ? null : buyer.name())
+                .param(it.what())
+                .param(it.amount())
+                .param(it.currency())
+                .param(it.day())
+                .param(question)
+                .param(person)
+                .param(Timestamp.from(it.at()))
+                .update();
+    }
+
+    void add(UUID encounter, AgreedContact it, UUID person) {
+        jdbc.sql(
+                        """
+                        INSERT INTO encounter_contact (id, encounter, firm, other, other_name, agreed, person, at)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+                        """)
+                .param(it.id())
+                .param(encounter)
+                .param(it.firm().id())
+                .param(it.other().id())
+                .param(it.other().name())
+                .param(it.agreed())
+                .param(person)
+                .param(Timestamp.from(it.at()))
+                .update();
+    }
+
+    void correct(Deal it) {
+        Party buyer = it.buyer();
+        jdbc.sql(
+                        """
+                        UPDATE encounter_deal SET seller = ?, buyer = ?, buyer_name = ?, what = ?, amount = ?, currency = ?, day = ?
+                        WHERE id = ?
+                        """)
+                .param(it.seller().id())
+                .param(buyer == null ? null : buyer.id())
+                .param(buyer == null ? null : buyer.name())
+                .param(it.what())
+                .param(it.amount())
+                .param(it.currency())
+                .param(it.day())
+                .param(it.id())
+                .update();
+    }
+
+    void correct(AgreedContact it) {
+        jdbc.sql("UPDATE encounter_contact SET firm = ?, other = ?, other_name = ?, agreed = ? WHERE id = ?")
+                .param(it.firm().id())
+                .param(it.other().id())
+                .param(it.other().name())
+                .param(it.agreed())
+                .param(it.id())
+                .update();
+    }
+
+    void removeDeal(UUID id) {
+        jdbc.sql("DELETE FROM encounter_deal WHERE id = ?").param(id).update();
+    }
+
+    void removeContact(UUID id) {
+        jdbc.sql("DELETE FROM encounter_contact WHERE id = ?").param(id).update();
+    }
+
+    /** Null where there is none such. */
+    @Nullable
+    UUID encounterOfDeal(UUID id) {
+        return encounter("SELECT encounter FROM encounter_deal WHERE id = ?", id);
+    }
+
+    /** Null where there is none such. */
+    @Nullable
+    UUID encounterOfContact(UUID id) {
+        return encounter("SELECT encounter FROM encounter_contact WHERE id = ?", id);
+    }
+
+    private @Nullable UUID encounter(String sql, UUID id) {
+        return ReadOnce.read(
+                        new EncounterOf(sql, id),
+                        () -> jdbc.sql(sql).param(id).query(UUID.class).optional())
+                .orElse(null);
+    }
+
+    private record EncounterOf(String sql, UUID id) {}
+
+    void opinion(UUID question, Contentment content, Instant at) {
+        jdbc.sql("INSERT INTO encounter_opinion (question, content, at) VALUES (?, ?, ?) ON CONFLICT DO NOTHING")
+                .params(question, content.name(), Timestamp.from(at))
+                .update();
+    }
+}

@@ -1,0 +1,79 @@
+package org.hito.firms.deal;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.hito.audit.Stream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.firms.encounter.Encounter;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** What the history of an initiative tells of contacts and deals. */
+@Component
+class DealTrail {
+
+    static final String DEAL = "deal";
+    static final String CONTACT = "contact";
+
+    /** All that was agreed, as it stands from then on. */
+    static final String TERMS = "terms";
+
+    private final Trail trail;
+
+    DealTrail(Trail trail) {
+        this.trail = trail;
+    }
+
+    void agreed(Encounter encounter, AgreedContact it) {
+        trail.record(about(encounter, "business.contact-agreed", it.firm().name())
+                .with("other", it.other().name())
+                .with("agreed", it.agreed())
+                .with(CONTACT, it.id().toString())
+                .with(TERMS, terms(it)));
+    }
+
+    void sold(Encounter encounter, Deal it) {
+        trail.record(about(
+                        encounter,
+                        it.byFirm() ? "business.sales-told" : "business.deal-recorded",
+                        it.seller().name())
+                .with(DEAL, it.id().toString())
+                .with("buyer", it.buyer() == null ? null : it.buyer().name())
+                .with("what", it.what())
+                .with("amount", it.amount())
+                .with("currency", it.currency())
+                .with(TERMS, terms(it)));
+    }
+
+    static Map<String, @Nullable Object> terms(Deal it) {
+        Map<String, @Nullable Object> terms = new LinkedHashMap<>();
+        terms.put("seller", it.seller().id().toString());
+        party(terms, "buyer", it.buyer());
+        terms.put("what", it.what());
+        terms.put("amount", it.amount());
+        terms.put("currency", it.currency());
+        terms.put("day", it.day().toString());
+        return terms;
+    }
+
+    static Map<String, @Nullable Object> terms(AgreedContact it) {
+        Map<String, @Nullable Object> terms = new LinkedHashMap<>();
+        terms.put("firm", it.firm().id().toString());
+        party(terms, "other", it.other());
+        terms.put("agreed", it.agreed());
+        return terms;
+    }
+
+    private static void party(Map<String, @Nullable Object> terms, String side, @Nullable Party it) {
+        terms.put(side, it == null || it.id() == null ? null : it.id().toString());
+        terms.put(side + "Name", it == null ? null : it.name());
+    }
+
+    private static TrailEntry about(Encounter encounter, String event, String firm) {
+        return TrailEntry.of(Stream.initiative(encounter.initiative()), event)
+                .with("encounter", encounter.id().toString())
+                .with("name", encounter.name())
+                .with("firm", firm);
+    }
+}

@@ -1,0 +1,128 @@
+package org.hito.firms.deal;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.hito.firms.encounter.Encounter;
+import org.hito.firms.encounter.Encounters;
+import org.hito.firms.encounter.Guest;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** What the encounters of an initiative brought in sum, by year, encounter or firm. Every currency stands by itself. */
+@Component
+public class EncounterResults {
+
+    /**
+     * One year, encounter or firm.
+     *
+     * @param path of its page, null for a year
+     * @param present how many firms were there, or of a firm, at how many encounters it was
+     * @param sold by currency
+     */
+    @Schema(name = "EncounterResult")
+    public record Row(
+            String name, @Nullable String path, int present, int contacts, int deals, Map<String, BigDecimal> sold) {}
+
+    private final DealTable table;
+    private final Encounters encounters;
+
+    EncounterResults(DealTable table, Encounters encounters) {
+        this.table = table;
+        this.encounters = encounters;
+    }
+
+    /** Years and encounters newest first, firms by name. */
+    public List<Row> of(UUID initiative, ResultsBy by) {
+        Map<String, Sum> sums = new HashMap<>();
+        Map<UUID, Encounter> all = new HashMap<>();
+        for (Encounter it : encounters.of(initiative)) {
+            all.put(it.id(), it);
+            for (Guest guest : encounters.guests(it.id())) {
+                if (guest.wasThere()) {
+                    sum(
+                                    sums,
+                                    by,
+                                    it,
+                                    it.firstDay(),
+                                    guest.firm().id(),
+                                    guest.firm().name())
+                            .present++;
+                }
+            }
+            for (AgreedContact contact : table.contacts(it.id())) {
+                sum(
+                                sums,
+                                by,
+                                it,
+                                it.firstDay(),
+                                contact.firm().id(),
+                                contact.firm().name())
+                        .contacts++;
+                UUID other = contact.other().id();
+                if (by == ResultsBy.FIRM && other != null) {
+                    sum(sums, by, it, it.firstDay(), other, contact.other().name()).contacts++;
+                }
+            }
+        }
+        table.ofInitiative(initiative).forEach(deal -> {
+            Encounter it = Objects.requireNonNull(all.get(deal.encounter()));
+            Sum sum = sum(
+                    sums, by, it, deal.day(), deal.seller().id(), deal.seller().name());
+            sum.deals++;
+            sum.sold.merge(deal.currency(), deal.amount(), BigDecimal::add);
+        });
+        List<Sum> rows = new ArrayList<>(sums.values());
+        rows.sort(Comparator.comparing((Sum it) -> it.order));
+        return rows.stream()
+                .map(it -> new Row(it.name, it.path, it.present, it.contacts, it.deals, it.sold))
+                .toList();
+    }
+
+    private static Sum sum(
+            Map<String, Sum> sums, ResultsBy by, Encounter encounter, LocalDate day, UUID firm, String firmName) {
+        return switch (by) {
+            case YEAR -> {
+                String year = String.valueOf(day.getYear());
+                yield sums.computeIfAbsent(year, it -> new Sum(year, null, newestFirst(day.getYear())));
+            }
+            case ENCOUNTER ->
+                sums.computeIfAbsent(
+                        encounter.id().toString(),
+                        it -> new Sum(
+                                encounter.name(),
+                                "/encounters/" + encounter.id(),
+                                newestFirst(encounter.firstDay().toEpochDay())));
+            case FIRM -> sums.computeIfAbsent(firm.toString(), it -> new Sum(firmName, "/actors/" + firm, firmName));
+        };
+    }
+
+    /** A text that sorts later numbers before earlier ones. */
+    private static String newestFirst(long number) {
+        return String.format("%012d", 1_000_000L - number);
+    }
+
+    private static final class Sum {
+        private final String name;
+        private final @Nullable String path;
+        private final String order;
+        private final Map<String, BigDecimal> sold = new TreeMap<>();
+        private int present;
+        private int contacts;
+        private int deals;
+
+        Sum(String name, @Nullable String path, String order) {
+            this.name = name;
+            this.path = path;
+            this.order = order;
+        }
+    }
+}

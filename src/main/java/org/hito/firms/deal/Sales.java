@@ -1,0 +1,190 @@
+package org.hito.firms.deal;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.firms.encounter.Encounter;
+import org.hito.firms.encounter.Encounters;
+import org.hito.firms.encounter.FollowUp;
+import org.hito.firms.encounter.Guest;
+import org.hito.firms.encounter.GuestStanding;
+import org.hito.firms.question.AskFirm;
+import org.hito.firms.question.Asked;
+import org.hito.firms.question.FirmAsk;
+import org.hito.firms.question.FirmQuestion;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.web.Amounts;
+import org.hito.platform.web.Moments;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.StartForms;
+import org.hito.workflow.task.TaskForms;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Asks firms some time after an encounter what they sold by it since, and keeps what they say. */
+@Component
+public class Sales implements FirmAsk {
+
+    private static final FormPrefill BY_ITSELF = new FormPrefill(null, Map.of(), Map.of("reached", "=true"));
+
+    private final DealTable table;
+    private final Encounters encounters;
+    private final FollowUp followUp;
+    private final AskFirm ask;
+    private final StartForms forms;
+    private final DealTrail trail;
+    private final CurrentActor currentActor;
+    private final CommunityCalendar calendar;
+    private final Amounts amounts;
+    private final Moments moments;
+    private final MessageSource messages;
+    private final Clock clock;
+
+    Sales(
+            DealTable table,
+            Encounters encounters,
+            FollowUp followUp,
+            AskFirm ask,
+            StartForms forms,
+            DealTrail trail,
+            CurrentActor currentActor,
+            CommunityCalendar calendar,
+            Amounts amounts,
+            Moments moments,
+            MessageSource messages,
+            Clock clock) {
+        this.table = table;
+        this.encounters = encounters;
+        this.followUp = followUp;
+        this.ask = ask;
+        this.forms = forms;
+        this.trail = trail;
+        this.currentActor = currentActor;
+        this.calendar = calendar;
+        this.amounts = amounts;
+        this.moments = moments;
+        this.messages = messages;
+        this.clock = clock;
+    }
+
+    /**
+     * Nobody while the initiative rests: that waits. Whoever was there is asked, and where nobody stood at the door whoever said that it comes or is known to have met somebody.
+     *
+     * @return whether they are asked once more
+     */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public boolean askAll(UUID encounter) {
+        Encounter it = encounters.known(encounter);
+        if (followUp.rests(it)) {
+            return true;
+        }
+        Set<UUID> met = table.contacts(encounter).stream()
+                .map(contact -> contact.firm().id())
+                .collect(Collectors.toSet());
+        table.of(encounter).forEach(deal -> met.add(deal.seller().id()));
+        Map<String, String> told =
+                Map.of("name", it.name(), "when", it.firstDay().toString());
+        List<Guest> guests = encounters.guests(encounter);
+        GuestStanding there = guests.stream().anyMatch(Guest::wasThere) ? GuestStanding.CAME : GuestStanding.COMING;
+        guests.stream()
+                .filter(guest ->
+                        guest.standing() == there || met.contains(guest.firm().id()))
+                .forEach(guest -> ask.about(encounter, it.initiative(), guest.firm(), Asked.SALES, "SALES", told));
+        return followUp.asked(it);
+    }
+
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void told(FirmQuestion question, TellSalesForm form) {
+        Instant now = clock.instant();
+        table.opinion(question.id(), Objects.requireNonNull(form.content()), now);
+        if (Objects.requireNonNull(form.sold()).signum() > 0) {
+            Deal made = new Deal(
+                    UUID.randomUUID(),
+                    encounter(question).id(),
+                    question.firm(),
+                    null,
+                    null,
+                    form.sold(),
+                    Objects.requireNonNull(form.currency()),
+                    calendar.today(),
+                    true,
+                    now);
+            table.add(made, question.id(), currentActor.get().person());
+            trail.sold(encounter(question), made);
+        }
+    }
+
+    @Override
+    public Asked about() {
+        return Asked.SALES;
+    }
+
+    @Override
+    public String form() {
+        return "tell-sales";
+    }
+
+    @Override
+    public FormPrefill prefill(FirmQuestion question) {
+        return BY_ITSELF;
+    }
+
+    @Override
+    public String subject(FirmQuestion question) {
+        return encounter(question).name();
+    }
+
+    @Override
+    public Map<UUID, String> subjects(List<FirmQuestion> questions) {
+        Map<UUID, String> names = encounters.names(questions.stream()
+                .map(it -> Objects.requireNonNull(it.encounter()))
+                .collect(Collectors.toSet()));
+        return questions.stream()
+                .collect(Collectors.toMap(FirmQuestion::id, it -> Objects.requireNonNull(names.get(it.encounter()))));
+    }
+
+    /** The encounter, and what is known already: nobody tells the same twice. */
+    @Override
+    public List<Told> told(FirmQuestion question) {
+        Encounter it = encounter(question);
+        LocalDate day = it.firstDay();
+        Told met = new Told(
+                text("EncounterKind." + it.kind()),
+                it.name() + ", " + moments.day(day) + ", " + it.place(),
+                "/encounters/" + it.id());
+        String known = table.of(it.id()).stream()
+                .filter(deal -> deal.seller().id().equals(question.firm().id()))
+                .map(this::line)
+                .collect(Collectors.joining("\n"));
+        return known.isEmpty() ? List.of(met) : List.of(met, new Told(text("encounter.sold.known"), known, null));
+    }
+
+    private String line(Deal it) {
+        String buyer = it.buyer() == null ? "" : " · " + it.buyer().name();
+        return moments.day(it.day()) + ": " + amounts.of(it.amount(), it.currency()) + buyer;
+    }
+
+    @Override
+    public void take(FirmQuestion question, TaskForms.Handed handed, ObjectNode sent) {
+        told(question, forms.accept(handed, sent, null, TellSalesForm.class).form());
+    }
+
+    private Encounter encounter(FirmQuestion question) {
+        return encounters.known(Objects.requireNonNull(question.encounter()));
+    }
+
+    private String text(String key) {
+        return messages.getMessage(key, null, LocaleContextHolder.getLocale());
+    }
+}

@@ -1,0 +1,85 @@
+package org.hito.firms.deal;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.firms.encounter.Encounters;
+import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.Organisation;
+import org.hito.platform.web.Amounts;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+
+/** On the page of a firm stands what it sold by encounters. */
+@Component
+@Order(2)
+class SoldByFirm implements AboutOrganisation {
+
+    private final Deals deals;
+    private final Encounters encounters;
+    private final Amounts amounts;
+    private final MessageSource messages;
+
+    SoldByFirm(Deals deals, Encounters encounters, Amounts amounts, MessageSource messages) {
+        this.deals = deals;
+        this.encounters = encounters;
+        this.amounts = amounts;
+        this.messages = messages;
+    }
+
+    @Override
+    public Optional<Section> about(Organisation organisation) {
+        return told(deals.ofSeller(organisation.id()), it -> "/encounters/" + it.encounter());
+    }
+
+    /** A firm reads all that it sold; encounters are pages of the team. */
+    @Override
+    public Optional<Section> toItself(Organisation organisation) {
+        return told(deals.allOfSeller(organisation.id()), it -> null);
+    }
+
+    private Optional<Section> told(List<Deal> sold, Function<Deal, @Nullable String> path) {
+        if (sold.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, BigDecimal> sums =
+                sold.stream().collect(Collectors.toMap(Deal::currency, Deal::amount, BigDecimal::add, TreeMap::new));
+        return Optional.of(new Section(
+                Topic.SOLD,
+                text("encounter.firm-sold"),
+                text("encounter.firm-sold.number", sold.size()),
+                sold.stream().map(it -> line(it, path.apply(it))).toList(),
+                sums.entrySet().stream()
+                        .map(it ->
+                                new Figure(amounts.brief(it.getValue()), text("encounter.firm-sold.sum", it.getKey())))
+                        .toList(),
+                sold.stream()
+                        .map(Deal::buyer)
+                        .filter(Objects::nonNull)
+                        .map(it -> new Other(it.id(), it.name()))
+                        .toList()));
+    }
+
+    private Line line(Deal it, @Nullable String path) {
+        String what = Objects.requireNonNullElseGet(it.what(), () -> text("encounter.sold.told"));
+        String note = Stream.of(
+                        it.buyer() == null ? "" : it.buyer().name(),
+                        encounters.known(it.encounter()).name())
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(" · "));
+        return new Line(amounts.of(it.amount(), it.currency()) + " · " + what, note, null, path, it.day());
+    }
+
+    private String text(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

@@ -1,0 +1,27 @@
+package org.hito.firms.deal.process;
+
+import java.util.Date;
+import java.util.UUID;
+import org.camunda.bpm.engine.delegate.DelegateExecution;
+import org.hito.firms.encounter.Encounters;
+import org.hito.firms.encounter.FollowUp;
+import org.hito.workflow.engine.ModelBean;
+import org.springframework.stereotype.Component;
+
+/** The day on which firms are asked next what they sold. */
+@Component("salesDue")
+public class SalesDue implements ModelBean {
+
+    private final Encounters encounters;
+    private final FollowUp followUp;
+
+    SalesDue(Encounters encounters, FollowUp followUp) {
+        this.encounters = encounters;
+        this.followUp = followUp;
+    }
+
+    public Date of(DelegateExecution execution) {
+        UUID encounter = UUID.fromString(execution.getProcessBusinessKey());
+        return Date.from(followUp.due(encounters.known(encounter)));
+    }
+}

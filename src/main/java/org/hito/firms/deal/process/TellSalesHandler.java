@@ -1,0 +1,40 @@
+package org.hito.firms.deal.process;
+
+import java.util.Map;
+import java.util.UUID;
+import org.hito.firms.deal.Sales;
+import org.hito.firms.deal.TellSalesForm;
+import org.hito.firms.need.RecordNeedForm.Reached;
+import org.hito.firms.question.FirmQuestion;
+import org.hito.firms.question.FirmQuestions;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.TaskFacts;
+import org.springframework.stereotype.Component;
+
+/** What a firm that was called says it sold. */
+@Component
+class TellSalesHandler implements FormHandler<TellSalesForm> {
+
+    private final FirmQuestions questions;
+    private final Sales sales;
+
+    TellSalesHandler(FirmQuestions questions, Sales sales) {
+        this.questions = questions;
+        this.sales = sales;
+    }
+
+    @Override
+    public boolean beginsWithLastEntry() {
+        return false;
+    }
+
+    @Override
+    public Map<String, Object> submitted(TaskFacts task, TellSalesForm form) {
+        FirmQuestion question = questions.ofTask(UUID.fromString(task.businessKey()));
+        if (form.reached() == Reached.YES) {
+            sales.told(question, form);
+        }
+        questions.settled(question.id());
+        return Map.of();
+    }
+}

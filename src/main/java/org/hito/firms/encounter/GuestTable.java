@@ -1,0 +1,128 @@
+package org.hito.firms.encounter;
+
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.organisation.register.LivingOrganisation;
+import org.hito.platform.ReadOnce;
+import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Rows of firms at encounters. Two that were merged since are one, which was there if either was. */
+@Component
+class GuestTable {
+
+    private static final Rows<Guest> ROW = Rows.of(Guest.class);
+
+    private static final String SELECT =
+            """
+            SELECT DISTINCT ON (g.encounter, f.id) g.*, f.id AS firm_id, f.name AS firm_name
+            FROM encounter_guest g
+            """
+                    + LivingOrganisation.join("f", "g.firm");
+    private static final String ORDER =
+            " ORDER BY g.encounter, f.id, g.came DESC NULLS LAST, g.answered_at DESC NULLS LAST";
+
+    /** Under whatever name it was written. */
+    private static final String FIRM = "firm IN (SELECT id FROM organisation WHERE id = :firm OR merged_into = :firm)";
+
+    private final JdbcClient jdbc;
+
+    GuestTable(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** By name. */
+    List<Guest> of(UUID encounter) {
+        return ReadOnce.read(
+                new Of(encounter),
+                () -> jdbc.sql(SELECT + " WHERE g.encounter = ?" + ORDER).param(encounter).query(ROW).list().stream()
+                        .sorted(Comparator.comparing(
+                                (Guest it) -> it.firm().name().toLowerCase(java.util.Locale.ROOT)))
+                        .toList());
+    }
+
+    private record Of(UUID encounter) {}
+
+    /** @param encounter that the firm was at, or invited to */
+    record Visit(UUID encounter, Guest guest) {}
+
+    /** All firms at all encounters of an initiative. */
+    List<Visit> ofInitiative(UUID initiative) {
+        return jdbc.sql(SELECT + " JOIN encounter e ON e.id = g.encounter WHERE e.initiative = ?" + ORDER)
+                .param(initiative)
+                .query((row, n) -> new Visit(row.getObject("encounter", UUID.class), ROW.mapRow(row, n)))
+                .list();
+    }
+
+    Optional<Guest> find(UUID encounter, UUID firm) {
+        return of(encounter).stream().filter(it -> it.firm().id().equals(firm)).findFirst();
+    }
+
+    void invite(UUID encounter, Collection<UUID> firms) {
+        firms.forEach(
+                firm -> jdbc.sql("INSERT INTO encounter_guest (encounter, firm) VALUES (?, ?) ON CONFLICT DO NOTHING")
+                        .params(encounter, firm)
+                        .update());
+    }
+
+    void answer(
+            UUID encounter, UUID firm, GuestAnswer answer, @Nullable String who, @Nullable String wish, Instant at) {
+        jdbc.sql("UPDATE encounter_guest SET answer = :answer, who = :who, wish = :wish, answered_at = :at"
+                        + " WHERE encounter = :encounter AND " + FIRM)
+                .param("answer", answer.name())
+                .param("who", who)
+                .param("wish", wish)
+                .param("at", Timestamp.from(at))
+                .param("encounter", encounter)
+                .param("firm", firm)
+                .update();
+    }
+
+    /** It was on the list by mistake. */
+    void remove(UUID encounter, UUID firm) {
+        jdbc.sql("DELETE FROM encounter_guest WHERE encounter = :encounter AND " + FIRM)
+                .param("encounter", encounter)
+                .param("firm", firm)
+                .update();
+    }
+
+    /** Whoever came without an invitation. */
+    void unannounced(UUID encounter, UUID firm) {
+        jdbc.sql(
+                        """
+                        INSERT INTO encounter_guest (encounter, firm, unannounced) VALUES (?, ?, true) ON CONFLICT DO NOTHING
+                        """)
+                .params(encounter, firm)
+                .update();
+    }
+
+    /** Where somebody stood at the door, whoever was not seen there was not there; a phone may still say otherwise. */
+    void notSeen(UUID encounter) {
+        jdbc.sql(
+                        """
+                        UPDATE encounter_guest g SET came = false WHERE encounter = ? AND came IS NULL
+                          AND EXISTS (SELECT 1 FROM encounter_guest WHERE encounter = g.encounter AND came)
+                        """)
+                .param(encounter)
+                .update();
+    }
+
+    /** False where somebody has marked the firm later than that. */
+    boolean mark(UUID encounter, UUID firm, boolean came, Instant at) {
+        return jdbc.sql("UPDATE encounter_guest SET came = :came, marked_at = :at WHERE encounter = :encounter AND "
+                                + FIRM + " AND (marked_at IS NULL OR marked_at < :at)")
+                        .param("came", came)
+                        .param("at", Timestamp.from(at))
+                        .param("encounter", encounter)
+                        .param("firm", firm)
+                        .update()
+                > 0;
+    }
+}

@@ -1,0 +1,127 @@
+package org.hito.firms.encounter;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.hito.firms.question.AskFirm;
+import org.hito.firms.question.Asked;
+import org.hito.firms.question.FirmQuestion;
+import org.hito.firms.question.FirmQuestions;
+import org.hito.platform.CommunityCalendar;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Firms learn of an encounter, of what changes about it, and that it does not take place: by mail, or by a call. */
+@Component
+public class TellGuests {
+    private final EncounterTable table;
+    private final GuestTable guests;
+    private final AskFirm ask;
+    private final FirmQuestions questions;
+    private final CommunityCalendar calendar;
+
+    TellGuests(
+            EncounterTable table, GuestTable guests, AskFirm ask, FirmQuestions questions, CommunityCalendar calendar) {
+        this.table = table;
+        this.guests = guests;
+        this.ask = ask;
+        this.questions = questions;
+        this.calendar = calendar;
+    }
+
+    /** All of its list. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void invite(UUID encounter) {
+        invite(table.lock(encounter), guests.of(encounter));
+    }
+
+    /** Nobody is invited to what is over. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    void invite(Encounter it, Collection<Guest> firms) {
+        if (!calendar.past(it.lastDay())) {
+            firms.forEach(guest -> tell(it, guest, "INVITATION", ""));
+        }
+    }
+
+    /** Whoever comes, or was written to and has not answered, is told and can answer anew; whoever is still to be called hears all. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    void changed(Encounter it, String why) {
+        Map<UUID, FirmQuestion> open = asked(it);
+        for (Guest guest : coming(it)) {
+            FirmQuestion before = open.get(guest.firm().id());
+            if (knows(guest, before)) {
+                tell(it, guest, "INVITATION_CHANGED", why);
+            } else if (before != null) {
+                tell(it, guest, "INVITATION", "");
+            }
+        }
+    }
+
+    /** Nobody waits for an answer any more; whoever could come all the same is told. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    void calledOff(Encounter it, String why) {
+        Map<UUID, FirmQuestion> open = asked(it);
+        for (Guest guest : coming(it)) {
+            if (knows(guest, open.get(guest.firm().id()))) {
+                FirmQuestion told = tell(it, guest, "INVITATION_CALLED_OFF", why);
+                if (told.byMail()) {
+                    questions.settled(told.id());
+                }
+            }
+        }
+    }
+
+    /** Whoever thinks that it is invited is told that nobody waits for it. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    void takenOff(Encounter it, Guest guest, List<FirmQuestion> open, String why) {
+        if (knows(guest, open.stream().findFirst().orElse(null))) {
+            FirmQuestion told = tell(it, guest, "INVITATION_TAKEN_BACK", why);
+            if (told.byMail()) {
+                questions.settled(told.id());
+            }
+        }
+    }
+
+    /** Who may still come; nobody does once it is over. */
+    private List<Guest> coming(Encounter it) {
+        return calendar.past(it.lastDay())
+                ? List.of()
+                : guests.of(it.id()).stream()
+                        .filter(guest -> guest.answer() != GuestAnswer.NO)
+                        .toList();
+    }
+
+    private static boolean knows(Guest guest, @Nullable FirmQuestion open) {
+        return guest.answer() == GuestAnswer.YES || open != null && open.byMail();
+    }
+
+    /** What firms have not answered, by firm; what they are told next takes its place. */
+    private Map<UUID, FirmQuestion> asked(Encounter it) {
+        List<FirmQuestion> open = questions.dropped(it.id());
+        return open.stream()
+                .collect(Collectors.toMap(one -> one.firm().id(), Function.identity(), (one, other) -> other));
+    }
+
+    /** Days are said by the letter, in its own language. */
+    private static String when(Encounter it) {
+        return it.firstDay().equals(it.lastDay()) ? it.firstDay().toString() : it.firstDay() + "/" + it.lastDay();
+    }
+
+    private FirmQuestion tell(Encounter it, Guest guest, String letter, String why) {
+        Map<String, String> told = new HashMap<>(Map.of(
+                "name", it.name(),
+                "when", when(it),
+                "place", it.place(),
+                "purpose", EncounterWords.sentence(it.purpose())));
+        if (!why.isEmpty()) {
+            told.put("why", EncounterWords.sentence(why));
+        }
+        return ask.about(it.id(), it.initiative(), guest.firm(), Asked.INVITATION, letter, told);
+    }
+}

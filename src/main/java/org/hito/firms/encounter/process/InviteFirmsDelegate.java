@@ -1,0 +1,23 @@
+package org.hito.firms.encounter.process;
+
+import java.util.UUID;
+import org.camunda.bpm.engine.delegate.DelegateExecution;
+import org.camunda.bpm.engine.delegate.JavaDelegate;
+import org.hito.firms.encounter.TellGuests;
+import org.springframework.stereotype.Component;
+
+/** Asks each firm whether it comes. */
+@Component
+class InviteFirmsDelegate implements JavaDelegate {
+
+    private final TellGuests tell;
+
+    InviteFirmsDelegate(TellGuests tell) {
+        this.tell = tell;
+    }
+
+    @Override
+    public void execute(DelegateExecution execution) {
+        tell.invite(UUID.fromString(execution.getProcessBusinessKey()));
+    }
+}

@@ -1,0 +1,48 @@
+package org.hito.firms.encounter.process;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.firms.encounter.Encounters;
+import org.hito.firms.encounter.PlanMeetings;
+import org.hito.firms.encounter.PlanMeetingsForm;
+import org.hito.form.FieldError;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskFacts;
+import org.springframework.stereotype.Component;
+
+/** Hands out who should meet whom, as it is proposed, and takes what the team made of it. */
+@Component
+class PlanMeetingsHandler implements FormHandler<PlanMeetingsForm> {
+
+    private final Encounters encounters;
+    private final PlanMeetings plan;
+
+    PlanMeetingsHandler(Encounters encounters, PlanMeetings plan) {
+        this.encounters = encounters;
+        this.plan = plan;
+    }
+
+    @Override
+    public FormPrefill prefill(TaskFacts task) {
+        return plan.begin(encounters.known(UUID.fromString(task.businessKey())));
+    }
+
+    @Override
+    public boolean beginsWithLastEntry() {
+        return false;
+    }
+
+    @Override
+    public List<FieldError> between(TaskFacts task, Answers answers) {
+        return plan.between(answers);
+    }
+
+    @Override
+    public Map<String, Object> submitted(TaskFacts task, PlanMeetingsForm form) {
+        plan.keep(UUID.fromString(task.businessKey()), form);
+        return Map.of();
+    }
+}

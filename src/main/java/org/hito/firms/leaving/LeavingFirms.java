@@ -1,0 +1,82 @@
+package org.hito.firms.leaving;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.firms.need.Need;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.organisation.enrolment.Enrolment;
+import org.hito.organisation.enrolment.Enrolments;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.web.Moments;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Firms of an initiative that are likely to leave, with the reasons in words; for its team and the auditor. */
+@Component
+public class LeavingFirms {
+
+    /** @param reasons at least one */
+    public record LeavingFirm(Need.Firm firm, List<Told> reasons) {}
+
+    /** @param text in the reader's language */
+    @Schema(name = "LeavingSign")
+    public record Told(LeavingReason code, LocalDate day, String text) {}
+
+    private final Enrolments enrolments;
+    private final List<FirmEvents> events;
+    private final InitiativeAccess access;
+    private final CommunityCalendar calendar;
+    private final Moments moments;
+    private final MessageSource messages;
+
+    LeavingFirms(
+            Enrolments enrolments,
+            List<FirmEvents> events,
+            InitiativeAccess access,
+            CommunityCalendar calendar,
+            Moments moments,
+            MessageSource messages) {
+        this.enrolments = enrolments;
+        this.events = events;
+        this.access = access;
+        this.calendar = calendar;
+        this.moments = moments;
+        this.messages = messages;
+    }
+
+    /** Those with most reasons first. */
+    public List<LeavingFirm> of(UUID initiative) {
+        access.atWork(initiative);
+        Map<UUID, List<FirmEvent>> known = events.stream()
+                .flatMap(it -> it.of(initiative).stream())
+                .collect(Collectors.groupingBy(FirmEvent::firm));
+        return enrolments.of(initiative).stream()
+                .filter(Enrolment::takesPart)
+                .map(it -> judged(it, known.getOrDefault(it.organisation(), List.of())))
+                .filter(it -> !it.reasons().isEmpty())
+                .sorted(Comparator.comparing((LeavingFirm it) -> -it.reasons().size())
+                        .thenComparing(it -> it.firm().name()))
+                .toList();
+    }
+
+    private LeavingFirm judged(Enrolment it, List<FirmEvent> known) {
+        Instant since = Objects.requireNonNullElse(it.decidedAt(), it.requestedAt());
+        List<Told> reasons = LeavingPolicy.reasons(calendar.dayOf(since), known, calendar.today()).entrySet().stream()
+                .map(reason -> new Told(reason.getKey(), reason.getValue(), text(reason.getKey(), reason.getValue())))
+                .toList();
+        return new LeavingFirm(new Need.Firm(it.organisation(), it.firm()), reasons);
+    }
+
+    private String text(LeavingReason reason, LocalDate day) {
+        return messages.getMessage(
+                "LeavingReason." + reason, new Object[] {moments.day(day)}, LocaleContextHolder.getLocale());
+    }
+}

@@ -1,0 +1,37 @@
+package org.hito.firms.leaving;
+
+import java.util.List;
+import org.hito.firms.leaving.LeavingFirms.Told;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeAccess.Sight;
+import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.Organisations;
+import org.springframework.stereotype.Component;
+
+/** The page of a firm begins with why it may leave, for those who can do something about it. */
+@Component
+class LeavingOfFirm implements AboutOrganisation {
+
+    private final LeavingFirms leaving;
+    private final Organisations organisations;
+    private final InitiativeAccess access;
+
+    LeavingOfFirm(LeavingFirms leaving, Organisations organisations, InitiativeAccess access) {
+        this.leaving = leaving;
+        this.organisations = organisations;
+        this.access = access;
+    }
+
+    @Override
+    public List<String> signs(Organisation organisation) {
+        return organisations.initiatives(organisation).stream()
+                .filter(it -> access.sight(it) == Sight.TEAM || access.sight(it) == Sight.AUDIT)
+                .flatMap(it -> leaving.of(it.id()).stream())
+                .filter(it -> it.firm().id().equals(organisation.id()))
+                .flatMap(it -> it.reasons().stream())
+                .map(Told::text)
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,48 @@
+package org.hito.firms.leaving;
+
+import java.time.LocalDate;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.hito.firms.leaving.FirmEvent.Kind;
+
+/** Whoever has had nothing for a year, said no twice or is not content is likely to leave (ours). */
+final class LeavingPolicy {
+
+    private static final int YEARS = 1;
+    private static final int REFUSALS = 2;
+
+    private LeavingPolicy() {}
+
+    /**
+     * @param since when the firm takes part
+     * @param events of that firm
+     * @return every reason with its day: of the last thing that it had, the last no, or its last word
+     */
+    static Map<LeavingReason, LocalDate> reasons(LocalDate since, Collection<FirmEvent> events, LocalDate today) {
+        Map<LeavingReason, LocalDate> reasons = new LinkedHashMap<>();
+        LocalDate last = last(events, Kind.GOT)
+                .map(FirmEvent::day)
+                .filter(since::isBefore)
+                .orElse(since);
+        if (!last.plusYears(YEARS).isAfter(today)) {
+            reasons.put(LeavingReason.NOTHING_FOR_LONG, last);
+        }
+        if (events.stream().filter(it -> it.kind() == Kind.SAID_NO).count() >= REFUSALS) {
+            last(events, Kind.SAID_NO).ifPresent(it -> reasons.put(LeavingReason.SAID_NO, it.day()));
+        }
+        last(events, Kind.CONTENT, Kind.DISCONTENT)
+                .filter(it -> it.kind() == Kind.DISCONTENT)
+                .ifPresent(it -> reasons.put(LeavingReason.DISCONTENT, it.day()));
+        return reasons;
+    }
+
+    private static Optional<FirmEvent> last(Collection<FirmEvent> events, Kind... kinds) {
+        return events.stream()
+                .filter(it -> List.of(kinds).contains(it.kind()))
+                .max(Comparator.comparing(FirmEvent::day));
+    }
+}

@@ -1,0 +1,24 @@
+package org.hito.firms.need;
+
+import java.time.LocalDate;
+import org.jspecify.annotations.Nullable;
+
+/** With what a need is answered. */
+public record AnswerNeedForm(
+        AnswerKind answer,
+        @Nullable String service,
+        @Nullable String project,
+        @Nullable String encounter,
+        String words,
+        @Nullable LocalDate askOn) {
+
+    @Nullable
+    String about() {
+        return switch (answer) {
+            case SERVICE -> service;
+            case PROJECT -> project;
+            case ENCOUNTER -> encounter;
+            case NOTHING -> null;
+        };
+    }
+}

@@ -1,0 +1,46 @@
+package org.hito.firms.need;
+
+import java.math.BigDecimal;
+import java.time.Clock;
+import java.util.Objects;
+import org.hito.audit.Stream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.StateMoved;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Keeps what an answer brought a firm, once. */
+@Component
+public class KeepOutcome {
+
+    private final NeedTable table;
+    private final Trail trail;
+    private final CurrentActor currentActor;
+    private final Clock clock;
+
+    KeepOutcome(NeedTable table, Trail trail, CurrentActor currentActor, Clock clock) {
+        this.table = table;
+        this.trail = trail;
+        this.currentActor = currentActor;
+        this.clock = clock;
+    }
+
+    /** @param need that was answered */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void execute(Need need, BigDecimal gained, Contentment content) {
+        Answer answer = Objects.requireNonNull(need.answer());
+        Answer.Outcome outcome = new Answer.Outcome(gained, content, clock.instant());
+        if (!table.outcome(answer.id(), outcome, currentActor.get().person())) {
+            throw StateMoved.slip("problem.outcome-told");
+        }
+        trail.record(TrailEntry.of(Stream.initiative(need.initiative()), "business.outcome-told")
+                .with("need", need.id().toString())
+                .with("firm", need.firm() == null ? null : need.firm().name())
+                .with("what", need.what())
+                .with("gained", gained)
+                .with("content", content.name()));
+    }
+}

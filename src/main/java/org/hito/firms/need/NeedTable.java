@@ -1,0 +1,174 @@
+package org.hito.firms.need;
+
+import java.sql.Timestamp;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.platform.Cursor;
+import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Rows of needs, each with the answer that holds and what it brought. */
+@Component
+class NeedTable {
+
+    private static final Rows<Need> ROW = Rows.of(Need.class);
+
+    /** Names are looked up one by one: joins would read all that there was on an earlier day. */
+    private static final String SELECT =
+            """
+            SELECT * FROM (
+              SELECT n.*, o.id AS firm_id, o.name AS firm_name, a.id AS answer_id, a.kind AS answer_kind,
+                coalesce(a.service, a.project, a.encounter) AS answer_about, coalesce(s.name, p.name, e.name) AS answer_name, a.words AS answer_words,
+                a.ask_on AS answer_ask_on, a.person AS answer_person, a.at AS answer_at, t.gained AS answer_outcome_gained,
+                t.content AS answer_outcome_content, t.at AS answer_outcome_at,
+                CASE WHEN a.id IS NULL THEN 'OPEN' WHEN a.kind = 'NOTHING' THEN 'NOT_ANSWERED' ELSE 'ANSWERED' END AS standing
+              FROM business_need n
+              LEFT JOIN LATERAL (SELECT id, name FROM organisation WHERE id = n.organisation OFFSET 0) o ON true
+              LEFT JOIN LATERAL (SELECT * FROM business_answer WHERE need = n.id ORDER BY at DESC, id LIMIT 1) a ON true
+              LEFT JOIN LATERAL (SELECT name FROM cluster_service WHERE id = a.service OFFSET 0) s ON true
+              LEFT JOIN LATERAL (SELECT name FROM project WHERE id = a.project OFFSET 0) p ON true
+              LEFT JOIN LATERAL (SELECT name FROM encounter WHERE id = a.encounter OFFSET 0) e ON true
+              LEFT JOIN business_outcome t ON t.answer = a.id
+            ) n
+            """;
+
+    private final JdbcClient jdbc;
+
+    NeedTable(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** Newest first, a page and one row more. */
+    List<Need> page(UUID initiative, NeedFilter filter, @Nullable Cursor after, int rows) {
+        return jdbc.sql(
+                        SELECT
+                                + """
+                        WHERE initiative = :initiative
+                          AND (:standing::text IS NULL OR standing = :standing::text)
+                          AND (:area::text IS NULL OR area = :area::text)
+                          AND (:firm::uuid IS NULL OR organisation = :firm::uuid)
+                          AND (:at::timestamptz IS NULL OR (at, id) < (:at::timestamptz, :id::uuid))
+                        ORDER BY at DESC, id DESC LIMIT :rows
+                        """)
+                .param("initiative", initiative)
+                .param("standing", name(filter.standing()))
+                .param("area", name(filter.area()))
+                .param("firm", filter.firm())
+                .param("at", after == null ? null : Timestamp.from(after.instant(0)))
+                .param("id", after == null ? null : after.id(1))
+                .param("rows", rows)
+                .query(ROW)
+                .list();
+    }
+
+    /** All of an initiative. */
+    List<Need> of(UUID initiative) {
+        return jdbc.sql(SELECT + " WHERE initiative = ? ORDER BY at DESC, id DESC")
+                .param(initiative)
+                .query(ROW)
+                .list();
+    }
+
+    /** All of a firm, in whatever initiative. */
+    List<Need> ofFirm(UUID organisation) {
+        return jdbc.sql(SELECT + " WHERE organisation = ? ORDER BY at DESC, id DESC")
+                .param(organisation)
+                .query(ROW)
+                .list();
+    }
+
+    /** The need to which an answer was given. */
+    Optional<Need> answeredBy(UUID answer) {
+        return jdbc.sql(SELECT + " WHERE answer_id = ?")
+                .param(answer)
+                .query(ROW)
+                .optional();
+    }
+
+    Optional<Need> find(UUID id) {
+        return jdbc.sql(SELECT + " WHERE id = ?").param(id).query(ROW).optional();
+    }
+
+    /** Answers to one need come one after another. */
+    Optional<Need> lock(UUID id) {
+        return jdbc.sql("SELECT id FROM business_need WHERE id = ? FOR UPDATE")
+                .param(id)
+                .query(UUID.class)
+                .optional()
+                .flatMap(this::find);
+    }
+
+    /** @param form of the phases that asked for it, or null */
+    void add(Need it, @Nullable String form) {
+        jdbc.sql(
+                        """
+                        INSERT INTO business_need (id, initiative, organisation, what, area, source, form, said_on, person, at)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                        """)
+                .param(it.id())
+                .param(it.initiative())
+                .param(it.firm() == null ? null : it.firm().id())
+                .param(it.what())
+                .param(name(it.area()))
+                .param(it.source().name())
+                .param(form)
+                .param(it.saidOn())
+                .param(it.person())
+                .param(Timestamp.from(it.at()))
+                .update();
+    }
+
+    /** Those that a form of the phases named. */
+    List<Need> named(UUID initiative, String form) {
+        return jdbc.sql(SELECT + " WHERE initiative = ? AND form = ? ORDER BY id")
+                .params(initiative, form)
+                .query(ROW)
+                .list();
+    }
+
+    void drop(UUID id) {
+        jdbc.sql("DELETE FROM business_need WHERE id = ?").param(id).update();
+    }
+
+    void answer(UUID need, Answer it) {
+        jdbc.sql(
+                        """
+                        INSERT INTO business_answer (id, need, kind, service, project, encounter, words, ask_on, person, at)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                        """)
+                .param(it.id())
+                .param(need)
+                .param(it.kind().name())
+                .param(it.kind() == AnswerKind.SERVICE ? it.about() : null)
+                .param(it.kind() == AnswerKind.PROJECT ? it.about() : null)
+                .param(it.kind() == AnswerKind.ENCOUNTER ? it.about() : null)
+                .param(it.words())
+                .param(it.askOn())
+                .param(it.person())
+                .param(Timestamp.from(it.at()))
+                .update();
+    }
+
+    /** False where the firm has said it before. */
+    boolean outcome(UUID answer, Answer.Outcome it, @Nullable UUID person) {
+        return jdbc.sql(
+                                """
+                                INSERT INTO business_outcome (answer, gained, content, person, at) VALUES (?, ?, ?, ?, ?)
+                                ON CONFLICT DO NOTHING
+                                """)
+                        .param(answer)
+                        .param(it.gained())
+                        .param(it.content().name())
+                        .param(person)
+                        .param(Timestamp.from(it.at()))
+                        .update()
+                == 1;
+    }
+
+    private static @Nullable String name(@Nullable Enum<?> constant) {
+        return constant == null ? null : constant.name();
+    }
+}

@@ -1,0 +1,46 @@
+package org.hito.firms.need;
+
+import org.hito.audit.Stream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.springframework.stereotype.Component;
+
+/** What the history of an initiative tells of needs. */
+@Component
+class NeedTrail {
+
+    private final Trail trail;
+
+    NeedTrail(Trail trail) {
+        this.trail = trail;
+    }
+
+    void recorded(Need it) {
+        trail.record(about(it, it.source() == NeedSource.FIRM ? "business.need-told" : "business.need-recorded")
+                .with("area", it.area() == null ? null : it.area().name())
+                .with("source", it.source().name())
+                .with("organisation", it.firm() == null ? null : it.firm().id().toString())
+                .with("day", it.saidOn().toString()));
+    }
+
+    void dropped(Need it) {
+        trail.record(about(it, "business.need-dropped"));
+    }
+
+    void answered(Need it, Answer answer) {
+        boolean nothing = answer.kind() == AnswerKind.NOTHING;
+        trail.record(about(it, nothing ? "business.need-not-answered" : "business.need-answered")
+                .with("answer", answer.id().toString())
+                .with("kind", answer.kind().name())
+                .with("about", answer.about() == null ? null : answer.about().toString())
+                .with("with", answer.name())
+                .with("words", answer.words()));
+    }
+
+    private static TrailEntry about(Need it, String event) {
+        return TrailEntry.of(Stream.initiative(it.initiative()), event)
+                .with("need", it.id().toString())
+                .with("firm", it.firm() == null ? null : it.firm().name())
+                .with("what", it.what());
+    }
+}

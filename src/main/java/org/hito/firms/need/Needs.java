@@ -1,0 +1,90 @@
+package org.hito.firms.need;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeAccess.Sight;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.Cursor;
+import org.hito.platform.NotFound;
+import org.hito.platform.PageOf;
+import org.hito.platform.past.Past;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Needs as they are read: what a firm says of itself is for the team of its initiative and for the auditor. */
+@Component
+public class Needs {
+
+    private final NeedTable table;
+    private final Initiatives initiatives;
+    private final InitiativeAccess access;
+    private final TeamAccess team;
+    private final Past past;
+
+    Needs(NeedTable table, Initiatives initiatives, InitiativeAccess access, TeamAccess team, Past past) {
+        this.table = table;
+        this.initiatives = initiatives;
+        this.access = access;
+        this.team = team;
+        this.past = past;
+    }
+
+    /** Newest first. */
+    public PageOf<Need> page(UUID initiative, NeedFilter filter, @Nullable String after, int limit) {
+        access.atWork(initiative);
+        return PageOf.cut(
+                table.page(initiative, filter, Cursor.parse(after, 2), limit + 1),
+                limit,
+                it -> Cursor.of(it.at(), it.id()));
+    }
+
+    /** All of an initiative, for rules. */
+    public List<Need> of(UUID initiative) {
+        return table.of(initiative);
+    }
+
+    /** Those of a firm in initiatives whose work the acting person sees. */
+    public List<Need> ofFirm(UUID organisation) {
+        return table.ofFirm(organisation).stream()
+                .filter(it -> sees(it.initiative()))
+                .toList();
+    }
+
+    /** All that a firm said, for the firm itself. */
+    public List<Need> ofItself(UUID organisation) {
+        return table.ofFirm(organisation);
+    }
+
+    /** For others it does not exist. */
+    public Need get(UUID id) {
+        return past.there("business_need", id, () -> table.find(id)
+                .filter(it -> sees(it.initiative()))
+                .orElseThrow(Needs::unknown));
+    }
+
+    /** For the firm that stated it, which has no account. */
+    public Need stated(UUID id) {
+        return table.find(id).orElseThrow(Needs::unknown);
+    }
+
+    /** The need to which an answer was given, for whoever was asked about it. */
+    public Need answeredBy(UUID answer) {
+        return table.answeredBy(answer).orElseThrow(Needs::unknown);
+    }
+
+    /** Whether the acting person records and answers needs there. */
+    public boolean records(UUID initiative) {
+        return team.leave(initiative).isGiven();
+    }
+
+    private boolean sees(UUID initiative) {
+        Sight sight = access.sight(initiatives.get(initiative));
+        return sight == Sight.TEAM || sight == Sight.AUDIT;
+    }
+
+    static NotFound unknown() {
+        return new NotFound("problem.need-not-found");
+    }
+}

@@ -1,0 +1,69 @@
+package org.hito.firms.need;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.platform.CommunityCalendar;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Needs that a form of the phases has asked for already: nobody types them again. */
+@Component
+public class PhaseNeeds {
+
+    /**
+     * A need as a form names it.
+     *
+     * @param saidBy as typed; a name that is in no register is not taken over, for it may be that of a person who was not asked
+     */
+    public record Named(String what, String saidBy, @Nullable NeedArea area) {}
+
+    private final NeedTable table;
+    private final RecordNeed record;
+    private final ActorRegister register;
+    private final NeedTrail trail;
+    private final CommunityCalendar calendar;
+
+    PhaseNeeds(
+            NeedTable table, RecordNeed record, ActorRegister register, NeedTrail trail, CommunityCalendar calendar) {
+        this.table = table;
+        this.record = record;
+        this.register = register;
+        this.trail = trail;
+        this.calendar = calendar;
+    }
+
+    /** The needs of a form as they stand now; those that it no longer names go, unless they were answered. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void tell(UUID initiative, String form, List<Named> told) {
+        tell(initiative, form, told, calendar.today());
+    }
+
+    /** @param day on which the form was filled in */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void tell(UUID initiative, String form, List<Named> told, LocalDate day) {
+        List<Need> before = new ArrayList<>(table.named(initiative, form));
+        for (Named it : told) {
+            UUID firm = register.meant(initiative, it.saidBy()).orElse(null);
+            boolean known = before.removeIf(there -> same(there, it, firm));
+            if (!known) {
+                record.keep(initiative, firm, it.what(), it.area(), NeedSource.PHASE, day, form);
+            }
+        }
+        before.stream().filter(it -> it.answer() == null).forEach(it -> {
+            table.drop(it.id());
+            trail.dropped(it);
+        });
+    }
+
+    private static boolean same(Need there, Named told, @Nullable UUID firm) {
+        return there.what().equals(told.what().strip())
+                && Objects.equals(there.firm() == null ? null : there.firm().id(), firm)
+                && there.area() == told.area();
+    }
+}

@@ -1,0 +1,67 @@
+package org.hito.firms.network;
+
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.hito.audit.Stream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.firms.need.Need;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** What the history of an initiative tells of networks. */
+@Component
+class NetworkTrail {
+
+    private final Trail trail;
+
+    NetworkTrail(Trail trail) {
+        this.trail = trail;
+    }
+
+    void founded(FirmNetwork it) {
+        trail.record(about(it, "business.network-founded")
+                .with("purpose", it.purpose())
+                .with(
+                        "firms",
+                        it.members().stream()
+                                .map(member -> member.firm().name())
+                                .collect(Collectors.joining(", ")))
+                .with("rules", it.rules().get(0).words())
+                .with("day", it.foundedOn().toString()));
+    }
+
+    void joined(FirmNetwork it, String firm, String day) {
+        trail.record(about(it, "business.network-joined").with("firm", firm).with("day", day));
+    }
+
+    void left(FirmNetwork it, String firm, String day, @Nullable String grounds) {
+        trail.record(about(it, "business.network-left")
+                .with("firm", firm)
+                .with("day", day)
+                .with("grounds", grounds));
+    }
+
+    void happened(FirmNetwork it, FirmNetwork.Event event, Map<String, String> evidence) {
+        trail.record(about(it, event.meeting() ? "business.network-met" : "business.network-acted")
+                .with("event", event.id().toString())
+                .with("kind", event.kind().name())
+                .with("words", event.words())
+                .with("firms", event.firms().stream().map(Need.Firm::name).collect(Collectors.joining(", ")))
+                .with("amount", event.amount())
+                .with("day", event.day().toString())
+                .evidence(evidence));
+    }
+
+    void ruled(FirmNetwork it, FirmNetwork.Rules now) {
+        trail.record(about(it, "business.network-rules-changed")
+                .changed("rules", it.rules().get(0).words(), now.words())
+                .with("day", now.day().toString()));
+    }
+
+    private static TrailEntry about(FirmNetwork it, String event) {
+        return TrailEntry.of(Stream.initiative(it.initiative()), event)
+                .with("network", it.id().toString())
+                .with("name", it.name());
+    }
+}

@@ -1,0 +1,86 @@
+package org.hito.firms.network;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.Organisation;
+import org.hito.platform.web.Moments;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+
+/** On the page of a firm stand the networks to which it belongs or belonged. */
+@Component
+@Order(4)
+class NetworksOfFirm implements AboutOrganisation {
+
+    private final FirmNetworks networks;
+    private final Moments moments;
+    private final MessageSource messages;
+
+    NetworksOfFirm(FirmNetworks networks, Moments moments, MessageSource messages) {
+        this.networks = networks;
+        this.moments = moments;
+        this.messages = messages;
+    }
+
+    @Override
+    public Optional<Section> about(Organisation organisation) {
+        return section(networks.ofFirm(organisation.id()), organisation.id(), it -> "/networks/" + it.id());
+    }
+
+    /** Networks are pages of the team. */
+    @Override
+    public Optional<Section> toItself(Organisation organisation) {
+        return section(networks.allOfFirm(organisation.id()), organisation.id(), it -> null);
+    }
+
+    private Optional<Section> section(List<FirmNetwork> all, UUID firm, Function<FirmNetwork, @Nullable String> path) {
+        return all.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Section(
+                        Topic.TOGETHER,
+                        text("firm-network.of-firm"),
+                        null,
+                        all.stream().map(it -> line(it, firm, path.apply(it))).toList(),
+                        List.of(),
+                        others(all, firm)));
+    }
+
+    /** Whoever did something together with it, each as often as that was. */
+    private static List<Other> others(List<FirmNetwork> all, UUID firm) {
+        return all.stream()
+                .flatMap(it -> it.events().stream())
+                .filter(it -> it.firms().stream().anyMatch(one -> one.id().equals(firm)))
+                .flatMap(it -> it.firms().stream())
+                .filter(it -> !it.id().equals(firm))
+                .map(it -> new Other(it.id(), it.name()))
+                .toList();
+    }
+
+    /** Whoever left and came back is a member again. */
+    private Line line(FirmNetwork it, UUID firm, @Nullable String path) {
+        List<FirmNetwork.Member> here = it.members().stream()
+                .filter(one -> one.firm().id().equals(firm))
+                .toList();
+        FirmNetwork.Member last =
+                here.stream().filter(one -> one.until() == null).findFirst().orElseGet(() -> here.get(here.size() - 1));
+        String since = moments.day(last.since());
+        return new Line(
+                it.name(),
+                last.until() == null
+                        ? text("firm-network.since", since)
+                        : text("firm-network.from-until", since, moments.day(last.until())),
+                last.until() == null ? null : "LEFT",
+                path,
+                last.since());
+    }
+
+    private String text(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

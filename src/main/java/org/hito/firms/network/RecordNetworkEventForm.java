@@ -1,0 +1,24 @@
+package org.hito.firms.network;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a network did.
+ *
+ * @param firms that came or took part
+ * @param rulesChanged whether this meeting changed the rules
+ * @param rules as they are from that day on
+ */
+record RecordNetworkEventForm(
+        NetworkEventKind kind,
+        LocalDate day,
+        List<UUID> firms,
+        String words,
+        @Nullable BigDecimal amount,
+        @Nullable Boolean rulesChanged,
+        @Nullable String rules,
+        @Nullable List<String> evidence) {}

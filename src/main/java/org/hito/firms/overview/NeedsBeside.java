@@ -1,0 +1,71 @@
+package org.hito.firms.overview;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.firms.need.Need;
+import org.hito.firms.need.NeedStanding;
+import org.hito.firms.need.Needs;
+import org.hito.initiative.BesideOverview;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeAccess.Sight;
+import org.hito.initiative.InitiativeStatus;
+import org.hito.initiative.OpenAtEnd;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+
+/** Beside the overview of an initiative stands how many needs wait for an answer, for those who read them. */
+@Component
+@Order(1)
+class NeedsBeside implements BesideOverview, OpenAtEnd {
+
+    private final Needs needs;
+    private final InitiativeAccess access;
+    private final MessageSource messages;
+
+    NeedsBeside(Needs needs, InitiativeAccess access, MessageSource messages) {
+        this.needs = needs;
+        this.access = access;
+        this.messages = messages;
+    }
+
+    @Override
+    public List<Line> beside(Initiative initiative) {
+        Sight sight = access.sight(initiative);
+        boolean reads = sight == Sight.TEAM || sight == Sight.AUDIT;
+        boolean closed = initiative.status() == InitiativeStatus.CLOSED;
+        int noted = closed ? needs.of(initiative.id()).size() : 0;
+        if (!reads || closed && noted == 0) {
+            return List.of();
+        }
+        int open = closed ? 0 : open(initiative.id()).size();
+        return List.of(new Line(
+                text("business.needs.title"),
+                closed ? text("business.needs.noted", noted) : text("business.needs.open", open),
+                "/initiatives/" + initiative.id() + "/needs",
+                open > 0));
+    }
+
+    @Override
+    public List<Open> openAtEnd(UUID initiative) {
+        List<Need> open = open(initiative);
+        return open.isEmpty()
+                ? List.of()
+                : List.of(Open.of(
+                        open.stream().map(Need::id).toList(),
+                        text("business.needs.title") + ": "
+                                + Open.list(open.stream().map(Need::what))));
+    }
+
+    private List<Need> open(UUID initiative) {
+        return needs.of(initiative).stream()
+                .filter(it -> it.standing() == NeedStanding.OPEN)
+                .toList();
+    }
+
+    private String text(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

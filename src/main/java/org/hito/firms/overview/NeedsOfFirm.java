@@ -1,0 +1,103 @@
+package org.hito.firms.overview;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.firms.need.Answer;
+import org.hito.firms.need.Need;
+import org.hito.firms.need.NeedStanding;
+import org.hito.firms.need.Needs;
+import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.Organisation;
+import org.hito.platform.web.Amounts;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+
+/** On the page of a firm stands what it needs and what came of it. */
+@Component
+@Order(1)
+class NeedsOfFirm implements AboutOrganisation {
+
+    private final Needs needs;
+    private final Amounts amounts;
+    private final MessageSource messages;
+
+    NeedsOfFirm(Needs needs, Amounts amounts, MessageSource messages) {
+        this.needs = needs;
+        this.amounts = amounts;
+        this.messages = messages;
+    }
+
+    @Override
+    public Optional<Section> about(Organisation organisation) {
+        return section(needs.ofFirm(organisation.id()), this::line);
+    }
+
+    @Override
+    public Optional<Section> toItself(Organisation organisation) {
+        return section(needs.ofItself(organisation.id()), this::told);
+    }
+
+    private Optional<Section> section(List<Need> all, Function<Need, Line> line) {
+        if (all.isEmpty()) {
+            return Optional.empty();
+        }
+        long open =
+                all.stream().filter(it -> it.standing() == NeedStanding.OPEN).count();
+        return Optional.of(new Section(
+                Topic.NEEDS,
+                text("business.firm-needs"),
+                text("business.needs.open", open),
+                all.stream().map(line).toList(),
+                Stream.of(NeedStanding.values())
+                        .flatMap(it -> counted(all, it).stream())
+                        .toList()));
+    }
+
+    private Optional<Figure> counted(List<Need> all, NeedStanding standing) {
+        long number = all.stream().filter(it -> it.standing() == standing).count();
+        return number == 0
+                ? Optional.empty()
+                : Optional.of(new Figure(String.valueOf(number), text("business.firm-needs." + standing, number)));
+    }
+
+    private Line line(Need it) {
+        return new Line(it.what(), note(it.answer()), it.standing().name(), "/needs/" + it.id(), it.saidOn());
+    }
+
+    /** In the words that the firm was answered with. */
+    private Line told(Need it) {
+        Answer answer = it.answer();
+        return new Line(
+                it.what(),
+                answer == null
+                        ? text("business.firm-needs.waiting")
+                        : Stream.of(Objects.requireNonNullElse(answer.name(), ""), answer.words())
+                                .filter(words -> !words.isEmpty())
+                                .collect(Collectors.joining(": ")),
+                it.standing().name(),
+                null,
+                it.saidOn());
+    }
+
+    private @Nullable String note(@Nullable Answer answer) {
+        if (answer == null) {
+            return null;
+        }
+        Answer.Outcome outcome = answer.outcome();
+        String with = Objects.requireNonNullElse(answer.name(), answer.words());
+        return Stream.of(with, outcome == null ? "" : amounts.of(outcome.gained(), "COP"))
+                .filter(it -> !it.isEmpty())
+                .collect(Collectors.joining(" · "));
+    }
+
+    private String text(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

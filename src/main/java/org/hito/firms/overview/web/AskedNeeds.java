@@ -1,0 +1,23 @@
+package org.hito.firms.overview.web;
+
+import java.util.UUID;
+import org.hito.firms.need.NeedArea;
+import org.hito.firms.need.NeedFilter;
+import org.hito.firms.need.NeedStanding;
+import org.hito.platform.Constants;
+import org.hito.platform.Ids;
+import org.jspecify.annotations.Nullable;
+
+/** Which needs are asked for, as it stands in an address. */
+record AskedNeeds(@Nullable String standing, @Nullable String area, @Nullable String firm) {
+
+    /** A firm that can be none of ours needs nothing. */
+    private static final UUID NOBODY = new UUID(0, 0);
+
+    NeedFilter filter() {
+        return new NeedFilter(
+                Constants.ifNamed(NeedStanding.values(), standing),
+                Constants.ifNamed(NeedArea.values(), area),
+                firm == null || firm.isEmpty() ? null : Ids.find(firm).orElse(NOBODY));
+    }
+}

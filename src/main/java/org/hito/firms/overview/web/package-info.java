@@ -1,0 +1,5 @@
+/** What firms need, for people and programs. */
+@NullMarked
+package org.hito.firms.overview.web;
+
+import org.jspecify.annotations.NullMarked;

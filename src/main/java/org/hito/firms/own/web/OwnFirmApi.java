@@ -1,0 +1,94 @@
+package org.hito.firms.own.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import java.util.List;
+import java.util.UUID;
+import org.hito.firms.need.Need;
+import org.hito.firms.own.OwnEncounter;
+import org.hito.firms.own.OwnFirm;
+import org.hito.firms.question.Asked;
+import org.hito.firms.question.FirmQuestion;
+import org.hito.identity.OpenToFirms;
+import org.hito.organisation.overview.Glance;
+import org.hito.organisation.register.AboutOrganisation.Section;
+import org.hito.organisation.register.Organisation;
+import org.hito.platform.Ids;
+import org.hito.workflow.task.SentForm;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The same for programs of the firm. */
+@RestController
+@RequestMapping("/api/firm")
+@OpenToFirms
+class OwnFirmApi {
+
+    private final OwnFirm firm;
+
+    OwnFirmApi(OwnFirm firm) {
+        this.firm = firm;
+    }
+
+    /**
+     * @param initiatives where it takes part and can say what it needs
+     * @param questions that wait for its answer
+     * @param encounters to which it is invited; an answer to {@code question} tells whether it comes, also another one later
+     * @param sections what it needs, got, gave and earned, and with whom it works
+     */
+    record OwnFirmJson(
+            UUID id,
+            String name,
+            List<Named> initiatives,
+            List<Question> questions,
+            List<OwnEncounter> encounters,
+            List<Section> sections) {}
+
+    record Named(UUID id, String name) {}
+
+    record Question(UUID id, Asked about, UUID initiative) {
+
+        static Question of(FirmQuestion it) {
+            return new Question(it.id(), it.about(), it.initiative());
+        }
+    }
+
+    @GetMapping
+    @Operation(summary = "The firm for which one signs in; for everybody else there is none")
+    OwnFirmJson own() {
+        Organisation organisation = firm.get();
+        return new OwnFirmJson(
+                organisation.id(),
+                organisation.name(),
+                firm.initiatives().stream()
+                        .map(it -> new Named(it.id(), it.name()))
+                        .toList(),
+                firm.questions().stream().map(it -> Question.of(it.question())).toList(),
+                firm.encounters(),
+                firm.glance().rows().stream()
+                        .map(Glance.Row::sections)
+                        .flatMap(List::stream)
+                        .toList());
+    }
+
+    @PostMapping("/initiatives/{id}/needs")
+    @ResponseStatus(HttpStatus.CREATED)
+    @Operation(summary = "Says what the firm needs, by the form record-need: what, and area")
+    Need need(@PathVariable String id, @RequestBody SentForm sent) {
+        return firm.need(Ids.ofInitiative(id), sent);
+    }
+
+    @PostMapping("/questions/{id}/answer")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    @Operation(
+            summary =
+                    "Answers what the firm was asked, by the form of its kind: record-need, record-outcome, answer-invitation, tell-sales or tell-payment")
+    void answer(@PathVariable String id, @RequestBody SentForm sent) {
+        firm.answer(OwnFirmPages.of(id), sent);
+    }
+}

@@ -1,0 +1,210 @@
+package org.hito.firms.question;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.audit.Stream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.firms.need.Need;
+import org.hito.identity.SecretToken;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.TeamAccess;
+import org.hito.organisation.contact.Contact;
+import org.hito.organisation.contact.ContactMail;
+import org.hito.organisation.contact.ReachableContacts;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.platform.NotFound;
+import org.hito.platform.StateMoved;
+import org.hito.platform.web.Moments;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Asks a firm. Whoever of it agreed to be written to about services gets a mail with an address of its own; where nobody did, or no
+ * mail leaves, the team gets a task to call (Ley 1581 of 2012).
+ */
+@Component
+public class AskFirm {
+
+    private final FirmQuestionTable table;
+    private final ReachableContacts contacts;
+    private final ContactMail mail;
+    private final ActorRegister register;
+    private final Initiatives initiatives;
+    private final TeamAccess team;
+    private final FirmCalls calls;
+    private final Trail trail;
+    private final Moments moments;
+    private final Clock clock;
+
+    AskFirm(
+            FirmQuestionTable table,
+            ReachableContacts contacts,
+            ContactMail mail,
+            ActorRegister register,
+            Initiatives initiatives,
+            TeamAccess team,
+            FirmCalls calls,
+            Trail trail,
+            Moments moments,
+            Clock clock) {
+        this.table = table;
+        this.contacts = contacts;
+        this.mail = mail;
+        this.register = register;
+        this.initiatives = initiatives;
+        this.team = team;
+        this.calls = calls;
+        this.trail = trail;
+        this.moments = moments;
+        this.clock = clock;
+    }
+
+    /** What it needs; asked by the team, of a firm that the register of the initiative names. */
+    @Transactional
+    public FirmQuestion needs(UUID initiative, UUID firm) {
+        team.mustRecord(initiative);
+        Need.Firm asked = register.of(initiative).stream()
+                .filter(it -> it.organisation().equals(firm))
+                .findFirst()
+                .map(it -> new Need.Firm(firm, it.actor().name()))
+                .orElseThrow(() -> new NotFound("problem.actor-not-found"));
+        table.open(initiative).stream()
+                .filter(it -> it.about() == Asked.NEEDS && it.firm().id().equals(firm))
+                .findFirst()
+                .ifPresent(it -> {
+                    throw StateMoved.slip("problem.firm-asked", asked.name(), moments.day(it.askedAt()));
+                });
+        return ask(initiative, asked, Asked.NEEDS, new Link(null, null, null), Map.of())
+                .orElseThrow();
+    }
+
+    /** What the answer to its need brought it; nothing where it was asked before. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public Optional<FirmQuestion> outcome(Need need) {
+        UUID answer = Objects.requireNonNull(need.answer()).id();
+        return ask(
+                need.initiative(),
+                Objects.requireNonNull(need.firm()),
+                Asked.OUTCOME,
+                new Link(answer, null, null),
+                Map.of(
+                        "what",
+                        need.what(),
+                        "with",
+                        Objects.requireNonNullElse(need.answer().name(), "")));
+    }
+
+    /**
+     * Something about an encounter.
+     *
+     * @param letter which words the mail has: {@code business.mail.<letter>}
+     * @param told placeholders of the mail
+     */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public FirmQuestion about(
+            UUID encounter, UUID initiative, Need.Firm firm, Asked about, String letter, Map<String, String> told) {
+        return ask(initiative, firm, about, new Link(null, encounter, null), letter, told)
+                .orElseThrow();
+    }
+
+    /**
+     * On something else: an amount due.
+     *
+     * @param told placeholders of the mail
+     */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public FirmQuestion on(UUID subject, UUID initiative, Need.Firm firm, Asked about, Map<String, String> told) {
+        return ask(initiative, firm, about, new Link(null, null, subject), told).orElseThrow();
+    }
+
+    /** Told by mail to whoever agreed to it; nobody waits for an answer, and nobody is called. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    void tell(UUID subject, UUID initiative, Need.Firm firm, Asked about, Map<String, String> told) {
+        reachable(firm, about).ifPresent(it -> {
+            Link link = new Link(null, null, subject);
+            send(question(initiative, firm, about, link, it, clock.instant()), it, about.name(), told);
+        });
+    }
+
+    /** Whether a mail reaches it; otherwise somebody has to call. */
+    public boolean writes(Need.Firm firm, Asked about) {
+        return reachable(firm, about).isPresent();
+    }
+
+    /** What a question is about, each null where it is something else. */
+    private record Link(@Nullable UUID answer, @Nullable UUID encounter, @Nullable UUID subject) {}
+
+    private Optional<Contact> reachable(Need.Firm firm, Asked about) {
+        return mail.leaves() ? contacts.of(firm.id(), about.purpose()) : Optional.empty();
+    }
+
+    private FirmQuestion question(
+            UUID initiative,
+            Need.Firm firm,
+            Asked about,
+            Link link,
+            @Nullable Contact contact,
+            @Nullable Instant closed) {
+        return new FirmQuestion(
+                UUID.randomUUID(),
+                initiative,
+                firm,
+                about,
+                link.answer(),
+                link.encounter(),
+                link.subject(),
+                contact == null ? null : contact.id(),
+                clock.instant(),
+                0,
+                closed);
+    }
+
+    private Optional<FirmQuestion> ask(
+            UUID initiative, Need.Firm firm, Asked about, Link link, Map<String, String> told) {
+        return ask(initiative, firm, about, link, about.name(), told);
+    }
+
+    private Optional<FirmQuestion> ask(
+            UUID initiative, Need.Firm firm, Asked about, Link link, String letter, Map<String, String> told) {
+        Contact contact = reachable(firm, about).orElse(null);
+        FirmQuestion asked = question(initiative, firm, about, link, contact, null);
+        if (contact != null) {
+            return send(asked, contact, letter, told) ? Optional.of(asked) : Optional.empty();
+        }
+        if (!table.add(asked, null)) {
+            return Optional.empty();
+        }
+        calls.begin(asked);
+        record("business.firm-to-call", asked);
+        return Optional.of(asked);
+    }
+
+    /** False where the firm was asked before. */
+    private boolean send(FirmQuestion asked, Contact to, String letter, Map<String, String> told) {
+        String secret = SecretToken.random();
+        if (!table.add(asked, secret)) {
+            return false;
+        }
+        Map<String, String> facts = new HashMap<>(told);
+        facts.put("firm", asked.firm().name());
+        facts.put("initiative", initiatives.get(asked.initiative()).name());
+        mail.write(to, "business.mail." + letter, facts, "/firms/" + secret);
+        record("business.firm-written-to", asked);
+        return true;
+    }
+
+    private void record(String event, FirmQuestion asked) {
+        trail.record(TrailEntry.of(Stream.initiative(asked.initiative()), event)
+                .with("question", asked.id().toString())
+                .with("firm", asked.firm().name())
+                .with("about", asked.about().name()));
+    }
+}

@@ -1,0 +1,87 @@
+package org.hito.firms.question;
+
+import java.util.List;
+import java.util.Objects;
+import org.hito.firms.need.Answer;
+import org.hito.firms.need.Need;
+import org.hito.firms.need.Needs;
+import org.hito.initiative.Initiatives;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.StartForms;
+import org.hito.workflow.task.TaskForms;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ObjectNode;
+
+/** What the answer to its need brought a firm. */
+@Component
+class AskOutcome implements FirmAsk {
+
+    private final StartForms forms;
+    private final Needs needs;
+    private final RecordOutcome record;
+    private final Initiatives initiatives;
+    private final MessageSource messages;
+
+    AskOutcome(StartForms forms, Needs needs, RecordOutcome record, Initiatives initiatives, MessageSource messages) {
+        this.forms = forms;
+        this.needs = needs;
+        this.record = record;
+        this.initiatives = initiatives;
+        this.messages = messages;
+    }
+
+    @Override
+    public Asked about() {
+        return Asked.OUTCOME;
+    }
+
+    @Override
+    public String form() {
+        return RecordOutcome.FORM;
+    }
+
+    @Override
+    public FormPrefill prefill(FirmQuestion question) {
+        return RecordOutcome.TOLD;
+    }
+
+    @Override
+    public List<Told> told(FirmQuestion question) {
+        return told(need(question));
+    }
+
+    /** What the firm said and what it was answered. */
+    List<Told> told(Need need) {
+        Answer answer = Objects.requireNonNull(need.answer());
+        String initiative = initiatives.get(need.initiative()).name();
+        return List.of(
+                new Told(text("business.firm.said"), need.what(), "/needs/" + need.id()),
+                new Told(
+                        text("business.firm.got", initiative),
+                        answer.name() == null ? answer.words() : answer.name() + ". " + answer.words(),
+                        null));
+    }
+
+    @Override
+    public boolean known(FirmQuestion question) {
+        Answer answer = need(question).answer();
+        return answer != null && answer.outcome() != null;
+    }
+
+    @Override
+    public void take(FirmQuestion question, TaskForms.Handed handed, ObjectNode sent) {
+        record.told(
+                need(question),
+                forms.accept(handed, sent, null, RecordOutcomeForm.class).form());
+    }
+
+    private Need need(FirmQuestion question) {
+        return needs.answeredBy(Objects.requireNonNull(question.answer()));
+    }
+
+    private String text(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

@@ -1,0 +1,66 @@
+package org.hito.firms.question;
+
+import jakarta.annotation.PreDestroy;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.hito.firms.need.Needs;
+import org.hito.platform.Actor;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.RegularWork;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Asks firms what an answer brought them once its day has come; looks every hour, which is often enough for days. */
+@Component
+public class DueOutcomes {
+
+    private static final Duration FIRST = Duration.ofMinutes(20);
+
+    private final FirmQuestionTable table;
+    private final Needs needs;
+    private final AskFirm ask;
+    private final CommunityCalendar calendar;
+    private final CurrentActor currentActor;
+    private final TransactionTemplate transaction;
+    private final RegularWork work = new RegularWork("outcomes", "Firms could not be asked what answers brought them");
+
+    DueOutcomes(
+            FirmQuestionTable table,
+            Needs needs,
+            AskFirm ask,
+            CommunityCalendar calendar,
+            CurrentActor currentActor,
+            TransactionTemplate transaction) {
+        this.table = table;
+        this.needs = needs;
+        this.ask = ask;
+        this.calendar = calendar;
+        this.currentActor = currentActor;
+        this.transaction = transaction;
+    }
+
+    @EventListener
+    void start(ApplicationReadyEvent event) {
+        work.begin(FIRST, this::ask);
+    }
+
+    @PreDestroy
+    void stop() {
+        work.stop();
+    }
+
+    /** Each by itself; a second node finds them asked. */
+    public void ask() {
+        List<UUID> due = table.due(calendar.today());
+        if (!due.isEmpty()) {
+            currentActor.as(Actor.PROCESS, () -> {
+                due.forEach(it -> transaction.executeWithoutResult(status -> ask.outcome(needs.answeredBy(it))));
+                return due;
+            });
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package org.hito.firms.question;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** All that firms are asked. */
+@Component
+public class FirmAsks {
+
+    private final Map<Asked, FirmAsk> all;
+
+    FirmAsks(List<FirmAsk> all) {
+        this.all = all.stream().collect(Collectors.toMap(FirmAsk::about, Function.identity()));
+    }
+
+    public FirmAsk of(FirmQuestion question) {
+        return Objects.requireNonNull(all.get(question.about()));
+    }
+
+    /** What else than the firm each is about, by the id of the question. */
+    public Map<UUID, String> subjects(List<FirmQuestion> questions) {
+        Map<UUID, String> subjects = new HashMap<>();
+        questions.stream()
+                .collect(Collectors.groupingBy(FirmQuestion::about))
+                .forEach((about, its) ->
+                        subjects.putAll(Objects.requireNonNull(all.get(about)).subjects(its)));
+        return subjects;
+    }
+}

@@ -1,0 +1,38 @@
+package org.hito.firms.question;
+
+import java.util.Map;
+import org.hito.workflow.engine.Processes;
+import org.springframework.stereotype.Component;
+
+/** Tasks to call a firm; the question is the business key of {@code firm-call}. */
+@Component
+public class FirmCalls {
+
+    public static final String PROCESS = "firm-call";
+
+    private static final String ANSWERED = "business.firm-answered";
+
+    private final Processes processes;
+
+    FirmCalls(Processes processes) {
+        this.processes = processes;
+    }
+
+    void begin(FirmQuestion it) {
+        processes.start(
+                PROCESS,
+                it.id().toString(),
+                Map.of(
+                        "initiativeId",
+                        it.initiative().toString(),
+                        "about",
+                        it.about().name()));
+    }
+
+    /** There is nothing left to call about; whoever got a mail is called by nobody. */
+    void stop(FirmQuestion it) {
+        if (!it.byMail()) {
+            processes.tell(ANSWERED, PROCESS, it.id().toString(), Map.of());
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package org.hito.firms.question;
+
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.identity.SecretToken;
+import org.hito.platform.ReadOnce;
+import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Rows of what firms were asked. */
+@Component
+class FirmQuestionTable {
+
+    private static final Rows<FirmQuestion> ROW = Rows.of(FirmQuestion.class);
+
+    private static final String SELECT =
+            """
+            SELECT q.*, o.id AS firm_id, o.name AS firm_name FROM business_question q JOIN organisation o ON o.id = q.organisation
+            """;
+
+    private final JdbcClient jdbc;
+
+    FirmQuestionTable(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** False where the firm was asked about that answer before. */
+    boolean add(FirmQuestion it, @Nullable String secret) {
+        return jdbc.sql(
+                                """
+                                INSERT INTO business_question (id, initiative, organisation, about, answer, encounter, subject, contact, hash,
+                                  asked_at, closed_at)
+                                VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (answer) DO NOTHING
+                                """)
+                        .param(it.id())
+                        .param(it.initiative())
+                        .param(it.firm().id())
+                        .param(it.about().name())
+                        .param(it.answer())
+                        .param(it.encounter())
+                        .param(it.subject())
+                        .param(it.contact())
+                        .param(secret == null ? null : SecretToken.hash(secret))
+                        .param(Timestamp.from(it.askedAt()))
+                        .param(it.closedAt() == null ? null : Timestamp.from(it.closedAt()))
+                        .update()
+                == 1;
+    }
+
+    Optional<FirmQuestion> find(UUID id) {
+        return jdbc.sql(SELECT + " WHERE q.id = ?").param(id).query(ROW).optional();
+    }
+
+    List<FirmQuestion> all(Collection<UUID> ids) {
+        return ReadOnce.read(new All(Set.copyOf(ids)), () -> jdbc.sql(SELECT + " WHERE q.id = ANY (?)")
+                .param(ids.toArray(UUID[]::new))
+                .query(ROW)
+                .list());
+    }
+
+    private record All(Set<UUID> ids) {}
+
+    Optional<FirmQuestion> behind(String secret) {
+        return jdbc.sql(SELECT + " WHERE q.hash = ?")
+                .param(SecretToken.hash(secret))
+                .query(ROW)
+                .optional();
+    }
+
+    /** Those of an initiative that wait for an answer, the oldest first. */
+    List<FirmQuestion> open(UUID initiative) {
+        return jdbc.sql(SELECT + " WHERE q.initiative = ? AND q.closed_at IS NULL ORDER BY q.asked_at, q.id")
+                .param(initiative)
+                .query(ROW)
+                .list();
+    }
+
+    /** Those that a firm has not answered, the oldest first. */
+    List<FirmQuestion> waiting(UUID organisation) {
+        return jdbc.sql(SELECT + " WHERE q.organisation = ? AND q.closed_at IS NULL ORDER BY q.asked_at, q.id")
+                .param(organisation)
+                .query(ROW)
+                .list();
+    }
+
+    /** Those about encounters that a firm got, answered or not, the last first. */
+    List<FirmQuestion> aboutEncounters(UUID organisation) {
+        return jdbc.sql(SELECT + " WHERE q.organisation = ? AND q.encounter IS NOT NULL ORDER BY q.asked_at DESC, q.id")
+                .param(organisation)
+                .query(ROW)
+                .list();
+    }
+
+    /** Those about an encounter that wait for an answer. */
+    List<FirmQuestion> openAbout(UUID encounter) {
+        return jdbc.sql(SELECT + " WHERE q.encounter = ? AND q.closed_at IS NULL ORDER BY q.asked_at, q.id")
+                .param(encounter)
+                .query(ROW)
+                .list();
+    }
+
+    /** All on something else, the last first. */
+    List<FirmQuestion> on(UUID subject) {
+        return jdbc.sql(SELECT + " WHERE q.subject = ? ORDER BY q.asked_at DESC, q.id")
+                .param(subject)
+                .query(ROW)
+                .list();
+    }
+
+    Optional<FirmQuestion> ofAnswer(UUID answer) {
+        return jdbc.sql(SELECT + " WHERE q.answer = ?").param(answer).query(ROW).optional();
+    }
+
+    /** One more reply; false where it has had all that it takes, also if two come at once. */
+    boolean reply(FirmQuestion it, Instant now) {
+        return jdbc.sql(
+                                """
+                                UPDATE business_question SET replies = replies + 1, closed_at = coalesce(closed_at, ?)
+                                WHERE id = ? AND replies < ?
+                                """)
+                        .params(Timestamp.from(now), it.id(), it.about().replies())
+                        .update()
+                == 1;
+    }
+
+    /** False where it was closed already. */
+    boolean close(UUID id, Instant now) {
+        return jdbc.sql("UPDATE business_question SET closed_at = ? WHERE id = ? AND closed_at IS NULL")
+                        .params(Timestamp.from(now), id)
+                        .update()
+                == 1;
+    }
+
+    /** Nobody comes in by its address any more. */
+    void withdraw(UUID id) {
+        jdbc.sql("UPDATE business_question SET hash = NULL WHERE id = ?")
+                .param(id)
+                .update();
+    }
+
+    /** Answers that hold and of which nobody has asked yet what they brought, although the day has come. */
+    List<UUID> due(LocalDate today) {
+        return jdbc.sql(
+                        """
+                        SELECT a.id FROM business_answer a JOIN business_need n ON n.id = a.need JOIN initiative i ON i.id = n.initiative
+                        WHERE a.ask_on <= ? AND n.organisation IS NOT NULL AND i.status NOT IN ('ON_HOLD', 'CLOSED')
+                          AND NOT EXISTS (SELECT 1 FROM business_answer later WHERE later.need = a.need AND later.at > a.at)
+                          AND NOT EXISTS (SELECT 1 FROM business_outcome o WHERE o.answer = a.id)
+                          AND NOT EXISTS (SELECT 1 FROM business_question q WHERE q.answer = a.id)
+                        ORDER BY a.ask_on, a.id
+                        """)
+                .param(today)
+                .query(UUID.class)
+                .list();
+    }
+}

@@ -1,0 +1,76 @@
+package org.hito.firms.question;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.hito.firms.need.Need;
+import org.hito.firms.need.NeedAnswered;
+import org.hito.firms.need.Needs;
+import org.hito.firms.need.RecordNeed;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskForms;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Whoever stated a need gets the answer by mail, and can say there what else it needs. Nobody is called for it. */
+@Component
+class TellAnswer implements FirmAsk {
+
+    private final Needs needs;
+    private final AskNeeds ask;
+    private final AskOutcome answers;
+    private final AskFirm firm;
+
+    TellAnswer(Needs needs, AskNeeds ask, AskOutcome answers, AskFirm firm) {
+        this.needs = needs;
+        this.ask = ask;
+        this.answers = answers;
+        this.firm = firm;
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(NeedAnswered event) {
+        Need need = needs.stated(event.need());
+        if (need.firm() != null) {
+            firm.tell(
+                    need.id(),
+                    need.initiative(),
+                    need.firm(),
+                    Asked.ANSWER,
+                    Map.of(
+                            "what",
+                            need.what(),
+                            "words",
+                            Objects.requireNonNull(need.answer()).words()));
+        }
+    }
+
+    @Override
+    public Asked about() {
+        return Asked.ANSWER;
+    }
+
+    @Override
+    public String form() {
+        return RecordNeed.FORM;
+    }
+
+    @Override
+    public FormPrefill prefill(FirmQuestion question) {
+        return ask.prefill(question);
+    }
+
+    @Override
+    public List<Told> told(FirmQuestion question) {
+        return answers.told(needs.stated(Objects.requireNonNull(question.subject())));
+    }
+
+    @Override
+    public void take(FirmQuestion question, TaskForms.Handed handed, ObjectNode sent) {
+        ask.take(question, handed, sent);
+    }
+}

@@ -1,0 +1,132 @@
+package org.hito.firms.question.process;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.firms.question.FirmAsks;
+import org.hito.firms.question.FirmCalls;
+import org.hito.firms.question.FirmQuestion;
+import org.hito.firms.question.FirmQuestions;
+import org.hito.organisation.contact.ContactMail;
+import org.hito.organisation.contact.ReachableContacts;
+import org.hito.platform.WorkingDays;
+import org.hito.platform.web.Moments;
+import org.hito.workflow.task.TaskAside;
+import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.TaskScope;
+import org.hito.workflow.task.TaskScopes;
+import org.hito.workflow.task.TaskSubjects;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Calls are for the team of the initiative, name the firm and show what it is called about, and whom of it one can reach. */
+@Component
+class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
+
+    /** Working days in which a firm should be called (ours). */
+    private static final int TO_CALL = 10;
+
+    private final FirmQuestions questions;
+    private final FirmAsks asks;
+    private final WorkingDays days;
+    private final ReachableContacts contacts;
+    private final ContactMail mail;
+    private final Moments moments;
+    private final MessageSource messages;
+
+    FirmCallTasks(
+            FirmQuestions questions,
+            FirmAsks asks,
+            WorkingDays days,
+            ReachableContacts contacts,
+            ContactMail mail,
+            Moments moments,
+            MessageSource messages) {
+        this.questions = questions;
+        this.asks = asks;
+        this.days = days;
+        this.contacts = contacts;
+        this.mail = mail;
+        this.moments = moments;
+        this.messages = messages;
+    }
+
+    @Override
+    public Set<String> processes() {
+        return Set.of(FirmCalls.PROCESS);
+    }
+
+    @Override
+    public TaskScope scope(String process, String businessKey) {
+        FirmQuestion it = question(businessKey);
+        Instant usual = days.endOfWorkingDay(TO_CALL, it.askedAt());
+        return new TaskScope(
+                it.initiative(),
+                null,
+                asks.of(it)
+                        .callBy(it)
+                        .filter(end -> end.isBefore(usual) && end.isAfter(it.askedAt()))
+                        .orElse(usual),
+                Map.of("director", it.initiative(), "professional", it.initiative()));
+    }
+
+    @Override
+    public Map<String, String> subjects(Collection<String> businessKeys) {
+        return TaskSubjects.byKey(businessKeys, this::said);
+    }
+
+    private Map<UUID, String> said(Collection<UUID> ids) {
+        List<FirmQuestion> all = questions.ofTasks(ids);
+        Map<UUID, String> about = asks.subjects(all);
+        return all.stream()
+                .collect(Collectors.toMap(
+                        FirmQuestion::id,
+                        it -> about.containsKey(it.id())
+                                ? it.firm().name() + " · " + about.get(it.id())
+                                : it.firm().name()));
+    }
+
+    @Override
+    public List<Section> beside(TaskFacts task) {
+        if (!task.process().equals(FirmCalls.PROCESS)) {
+            return List.of();
+        }
+        FirmQuestion it = question(task.businessKey());
+        List<Line> lines = new ArrayList<>();
+        lines.add(new Line(
+                it.firm().name(),
+                text("business.call.contacts"),
+                "/actors/" + it.firm().id() + "/contacts"));
+        lines.add(new Line(mails(it), text("business.call.mails"), null));
+        asks.of(it).told(it).forEach(told -> lines.add(new Line(told.text(), told.title(), told.path())));
+        return List.of(new Section(text("business.call.about"), true, lines));
+    }
+
+    /** Whoever agreed since the task came up is named: a task says how things stand when it is read. */
+    private String mails(FirmQuestion it) {
+        if (!mail.leaves()) {
+            return text("business.call.mails.none");
+        }
+        return contacts.of(it.firm().id(), it.about().purpose())
+                .map(who -> text(
+                        "business.call.mails.now",
+                        Objects.requireNonNull(who.person()).name(),
+                        moments.day(who.consentedOn())))
+                .orElseGet(() -> text("business.call.mails.nobody"));
+    }
+
+    private FirmQuestion question(String businessKey) {
+        return questions.ofTask(UUID.fromString(businessKey));
+    }
+
+    private String text(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

@@ -1,0 +1,114 @@
+package org.hito.firms.question.web;
+
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.List;
+import org.hito.firms.question.FirmLinks;
+import org.hito.firms.question.FirmLinks.Opened;
+import org.hito.form.FieldError;
+import org.hito.form.FormBody;
+import org.hito.form.FormInvalid;
+import org.hito.initiative.Initiatives;
+import org.hito.workflow.task.TaskBrowserForm;
+import org.hito.workflow.task.TaskForms.Handed;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.util.MultiValueMap;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import tools.jackson.databind.node.ObjectNode;
+
+/** What a firm sees at the address that it got by mail: that question and nothing else. Only a button answers it. */
+@Controller
+@RequestMapping("/firms/{secret}")
+class FirmPages {
+
+    private static final String PAGE = "business/firm";
+
+    private final FirmLinks links;
+    private final TaskBrowserForm browser;
+    private final Initiatives initiatives;
+
+    FirmPages(FirmLinks links, TaskBrowserForm browser, Initiatives initiatives) {
+        this.links = links;
+        this.browser = browser;
+        this.initiatives = initiatives;
+    }
+
+    /** @param told whether it was answered just now */
+    @GetMapping
+    String read(
+            @PathVariable String secret,
+            @RequestParam(defaultValue = "false") boolean told,
+            HttpServletResponse response,
+            Model model) {
+        Opened opened = links.open(secret);
+        Handed handed = links.handed(opened);
+        model.addAttribute("thanked", told || opened.answered());
+        return show(secret, opened, handed, handed.data(), List.of(), response, model);
+    }
+
+    @PostMapping
+    String tell(
+            @PathVariable String secret,
+            @RequestParam MultiValueMap<String, String> params,
+            HttpServletResponse response,
+            Model model) {
+        Opened opened = links.open(secret);
+        if (opened.over()) {
+            // whoever had the page open reads why nobody waits for an answer any more
+            return "redirect:/firms/{secret}";
+        }
+        Handed handed = links.handed(opened);
+        MultiValueMap<String, String> typed = browser.typed(params);
+        try {
+            links.tell(secret, browser.decode(handed.schema(), typed, handed.initial()));
+        } catch (FormInvalid invalid) {
+            response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
+            model.addAttribute("thanked", false);
+            ObjectNode data = FormBody.edit(handed.schema(), typed, handed.initial());
+            return show(secret, opened, handed, data, invalid.fieldErrors(), response, model);
+        }
+        alone(response);
+        // whoever loads the page again does not answer again
+        return "redirect:/firms/{secret}?told=true";
+    }
+
+    /** Whoever got the mail wants no more of them. */
+    @PostMapping("/stop")
+    String stop(@PathVariable String secret, HttpServletResponse response, Model model) {
+        model.addAttribute("still", links.stop(secret) ? secret : null);
+        alone(response);
+        return "business/firm-stopped";
+    }
+
+    private String show(
+            String secret,
+            Opened opened,
+            Handed handed,
+            ObjectNode data,
+            List<FieldError> errors,
+            HttpServletResponse response,
+            Model model) {
+        alone(response);
+        model.addAttribute("secret", secret);
+        model.addAttribute("opened", opened);
+        model.addAttribute("question", opened.question());
+        model.addAttribute("writtenTo", links.writtenTo(opened.question()));
+        model.addAttribute(
+                "initiative", initiatives.get(opened.question().initiative()).name());
+        model.addAttribute("form", browser.view(handed, data, errors, null, LocaleContextHolder.getLocale()));
+        return PAGE;
+    }
+
+    /** Nobody keeps the address: neither a cache, nor a search engine, nor the page that one goes to next. */
+    private static void alone(HttpServletResponse response) {
+        response.setHeader("Cache-Control", "no-store");
+        response.setHeader("X-Robots-Tag", "noindex");
+        response.setHeader("Referrer-Policy", "no-referrer");
+    }
+}

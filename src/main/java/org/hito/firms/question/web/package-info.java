@@ -1,0 +1,5 @@
+/** Where firms answer, without an account. */
+@NullMarked
+package org.hito.firms.question.web;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,71 @@
+package org.hito.firms.reminder;
+
+import jakarta.annotation.PreDestroy;
+import java.time.Duration;
+import java.util.List;
+import org.hito.platform.Actor;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.RegularWork;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Reminds firms of what they owe, when its day has come; looks every hour, which is often enough for days. */
+@Component
+public class DueReminders {
+
+    private static final Duration FIRST = Duration.ofMinutes(25);
+
+    private final OwedTable table;
+    private final ReminderPolicy policy;
+    private final RemindPayment remind;
+    private final CommunityCalendar calendar;
+    private final CurrentActor currentActor;
+    private final TransactionTemplate transaction;
+    private final RegularWork work = new RegularWork("reminders", "Firms could not be reminded of what they owe");
+
+    DueReminders(
+            OwedTable table,
+            ReminderPolicy policy,
+            RemindPayment remind,
+            CommunityCalendar calendar,
+            CurrentActor currentActor,
+            TransactionTemplate transaction) {
+        this.table = table;
+        this.policy = policy;
+        this.remind = remind;
+        this.calendar = calendar;
+        this.currentActor = currentActor;
+        this.transaction = transaction;
+    }
+
+    @EventListener
+    void start(ApplicationReadyEvent event) {
+        work.begin(FIRST, this::remind);
+    }
+
+    @PreDestroy
+    void stop() {
+        work.stop();
+    }
+
+    /** Each by itself, as it stands at that moment. */
+    public void remind() {
+        List<Owed> due = table.expected(policy.first(calendar.today()), policy.last(calendar.today())).stream()
+                .filter(this::due)
+                .toList();
+        if (!due.isEmpty()) {
+            currentActor.as(Actor.PROCESS, () -> {
+                due.forEach(it -> transaction.executeWithoutResult(status ->
+                        table.locked(it.charge()).filter(this::due).ifPresent(now -> remind.again(now.charge()))));
+                return due;
+            });
+        }
+    }
+
+    private boolean due(Owed it) {
+        return policy.due(it, calendar.today());
+    }
+}

@@ -1,0 +1,65 @@
+package org.hito.firms.reminder;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Rows;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** What firms have not paid, with when they last heard of it. Nobody is reminded in the name of an initiative that rests. */
+@Component
+class OwedTable {
+
+    private static final Rows<Owed> ROW = Rows.of(Owed.class);
+
+    private static final String SELECT =
+            """
+            SELECT * FROM (
+              SELECT d.id AS charge, (d.recorded_at AT TIME ZONE :zone)::date AS known_since, d.price_pay_by AS pay_by,
+                (SELECT c.promised_for FROM service_charge_change c WHERE c.delivery = d.id AND c.kind = 'PROMISED'
+                  ORDER BY c.number DESC LIMIT 1) AS promised,
+                (SELECT (max(greatest(q.asked_at, CASE WHEN q.contact IS NULL THEN q.closed_at END)) AT TIME ZONE :zone)::date
+                  FROM business_question q WHERE q.subject = d.id) AS heard,
+                EXISTS (SELECT 1 FROM business_question q WHERE q.subject = d.id AND q.contact IS NULL AND q.closed_at IS NULL) AS to_call
+              FROM service_delivery d JOIN cluster_service s ON s.id = d.service JOIN initiative i ON i.id = s.initiative
+              WHERE d.price_amount > coalesce((SELECT sum(p.amount) FROM service_payment p WHERE p.delivery = d.id), 0)
+                AND NOT d.written_off AND i.status NOT IN ('ON_HOLD', 'CLOSED')
+            ) owed
+            """;
+
+    private final JdbcClient jdbc;
+    private final CommunityCalendar calendar;
+
+    OwedTable(JdbcClient jdbc, CommunityCalendar calendar) {
+        this.jdbc = jdbc;
+        this.calendar = calendar;
+    }
+
+    /** Of which the money should be there between two days. */
+    List<Owed> expected(LocalDate first, LocalDate last) {
+        return asked(SELECT + " WHERE pay_by <= :last AND greatest(pay_by, promised) >= :first ORDER BY pay_by, charge")
+                .param("first", first)
+                .param("last", last)
+                .query(ROW)
+                .list();
+    }
+
+    /** Two servers that find the same come one after another. */
+    Optional<Owed> locked(UUID charge) {
+        jdbc.sql("SELECT id FROM service_delivery WHERE id = ? FOR NO KEY UPDATE")
+                .param(charge)
+                .query(UUID.class)
+                .optional();
+        return asked(SELECT + " WHERE charge = :charge")
+                .param("charge", charge)
+                .query(ROW)
+                .optional();
+    }
+
+    private JdbcClient.StatementSpec asked(String sql) {
+        return jdbc.sql(sql).param("zone", calendar.zone().getId());
+    }
+}

@@ -1,0 +1,17 @@
+package org.hito.firms.reminder;
+
+import org.hito.identity.community.NumberSetting;
+import org.hito.platform.CommunityProfile;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+
+/** How many days after its last day to pay a firm is reminded; 0 for never. */
+@Component
+@Order(64)
+class RemindAfter extends NumberSetting {
+
+    RemindAfter(CommunityProfile profile, @Value("${hito.services.remind-after:5}") long configured) {
+        super(profile, "REMIND_AFTER", configured, 0, 60);
+    }
+}

@@ -1,0 +1,17 @@
+package org.hito.firms.reminder;
+
+import org.hito.identity.community.NumberSetting;
+import org.hito.platform.CommunityProfile;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+
+/** How many days before its last day to pay a firm is reminded; 0 for never. */
+@Component
+@Order(63)
+class RemindBefore extends NumberSetting {
+
+    RemindBefore(CommunityProfile profile, @Value("${hito.services.remind-before:5}") long configured) {
+        super(profile, "REMIND_BEFORE", configured, 0, 60);
+    }
+}

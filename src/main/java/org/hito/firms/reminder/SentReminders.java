@@ -1,0 +1,27 @@
+package org.hito.firms.reminder;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.firms.question.Asked;
+import org.hito.firms.question.FirmQuestions;
+import org.hito.firms.service.ChargeReminders;
+import org.springframework.stereotype.Component;
+
+/** On the page of an amount due stands how often the firm was reminded of it. */
+@Component
+class SentReminders implements ChargeReminders {
+
+    private final FirmQuestions questions;
+
+    SentReminders(FirmQuestions questions) {
+        this.questions = questions;
+    }
+
+    @Override
+    public List<Reminder> of(UUID charge) {
+        return questions.allOn(charge).stream()
+                .filter(it -> it.about() == Asked.PAYMENT)
+                .map(it -> new Reminder(it.askedAt(), it.byMail() ? Means.MAIL : Means.CALL, it.closedAt() == null))
+                .toList();
+    }
+}

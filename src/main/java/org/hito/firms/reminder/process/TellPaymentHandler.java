@@ -1,0 +1,40 @@
+package org.hito.firms.reminder.process;
+
+import java.util.Map;
+import java.util.UUID;
+import org.hito.firms.need.RecordNeedForm.Reached;
+import org.hito.firms.question.FirmQuestion;
+import org.hito.firms.question.FirmQuestions;
+import org.hito.firms.reminder.RemindPayment;
+import org.hito.firms.reminder.TellPaymentForm;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.TaskFacts;
+import org.springframework.stereotype.Component;
+
+/** When a firm that was called says it pays. */
+@Component
+class TellPaymentHandler implements FormHandler<TellPaymentForm> {
+
+    private final FirmQuestions questions;
+    private final RemindPayment remind;
+
+    TellPaymentHandler(FirmQuestions questions, RemindPayment remind) {
+        this.questions = questions;
+        this.remind = remind;
+    }
+
+    @Override
+    public boolean beginsWithLastEntry() {
+        return false;
+    }
+
+    @Override
+    public Map<String, Object> submitted(TaskFacts task, TellPaymentForm form) {
+        FirmQuestion question = questions.ofTask(UUID.fromString(task.businessKey()));
+        if (form.reached() == Reached.YES) {
+            remind.told(question, form);
+        }
+        questions.settled(question.id());
+        return Map.of();
+    }
+}

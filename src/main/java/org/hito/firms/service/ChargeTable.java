@@ -1,0 +1,201 @@
+package org.hito.firms.service;
+
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeStatus;
+import org.hito.initiative.Team;
+import org.hito.organisation.funding.ServiceIncome;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Cursor;
+import org.hito.platform.ReadOnce;
+import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Deliveries that are to be paid, with what was paid of them, as they stand today. */
+@Component
+class ChargeTable {
+
+    private static final Rows<Charge> ROW = Rows.of(Charge.class);
+    private static final Rows<ServiceIncome.Earned> SUM = Rows.of(ServiceIncome.Earned.class);
+
+    private static final String STATUS =
+            "CASE WHEN c.paid >= c.amount THEN 'PAID' WHEN c.written_off THEN 'WRITTEN_OFF' WHEN c.pay_by < :today THEN 'OVERDUE' ELSE 'DUE' END";
+
+    private static final String CHARGES =
+            """
+            (SELECT c.*, %s AS status
+             FROM (SELECT d.id, d.service, s.name AS service_name, s.initiative, i.name AS initiative_name, d.organisation,
+                 o.name AS firm, d.day, d.price_amount AS amount, d.price_currency AS currency, d.price_pay_by AS pay_by, d.written_off,
+                 p.paid
+               FROM service_delivery d
+               CROSS JOIN LATERAL (SELECT coalesce(sum(amount), 0) AS paid FROM service_payment WHERE delivery = d.id) p
+               JOIN cluster_service s ON s.id = d.service
+               JOIN initiative i ON i.id = s.initiative
+               JOIN organisation o ON o.id = d.organisation
+               WHERE d.price_amount IS NOT NULL) c) charge
+            """
+                    .formatted(STATUS);
+
+    /**
+     * The same columns as far as filters and sums need them: nobody's name is read. How many are in which status the database can only guess;
+     * {@code OFFSET} has all of them joined at once before it is asked.
+     */
+    private static final String BRIEF =
+            """
+            (SELECT c.*, %s AS status
+             FROM (SELECT d.id, d.price_amount AS amount, d.price_currency AS currency, d.price_pay_by AS pay_by, d.written_off,
+                 coalesce(p.paid, 0) AS paid
+               FROM service_delivery d
+               LEFT JOIN (SELECT delivery, sum(amount) AS paid FROM service_payment GROUP BY delivery) p ON p.delivery = d.id
+               JOIN cluster_service s ON s.id = d.service
+               WHERE d.price_amount IS NOT NULL%s OFFSET 0) c) charge
+            """;
+
+    /** Asked once of each initiative, and not of each charge. */
+    private static final String SEEN =
+            "%s AND s.initiative IN (%s OFFSET 0)".formatted(InitiativeAccess.SEES_ANY, InitiativeAccess.ALL_SEEN);
+
+    /** The acting person records what is paid there. */
+    private static final String RECORDED =
+            """
+            EXISTS (SELECT 1 FROM %s t JOIN initiative i ON i.id = t.initiative
+              WHERE t.initiative = charge.initiative AND t.person = :person AND t.role <> 'SECRETARY' AND i.status = ANY (:atWork))
+            """
+                    .formatted(Team.TODAY);
+
+    /**
+     * What is looked for.
+     *
+     * @param initiative null for all
+     * @param seen only in those whose charges the acting person may read
+     * @param firm null for all
+     * @param statuses none for all
+     */
+    record Filter(@Nullable UUID initiative, boolean seen, @Nullable UUID firm, Set<ChargeStatus> statuses) {}
+
+    private final JdbcClient jdbc;
+    private final InitiativeAccess access;
+    private final CommunityCalendar calendar;
+
+    ChargeTable(JdbcClient jdbc, InitiativeAccess access, CommunityCalendar calendar) {
+        this.jdbc = jdbc;
+        this.access = access;
+        this.calendar = calendar;
+    }
+
+    Optional<Charge> find(UUID delivery) {
+        return ReadOnce.read(new One(delivery), () -> asked("SELECT * FROM " + CHARGES + " WHERE id = :id")
+                .param("id", delivery)
+                .query(ROW)
+                .optional());
+    }
+
+    private record One(UUID delivery) {}
+
+    Map<UUID, String> services(Collection<UUID> deliveries) {
+        return jdbc
+                .sql(
+                        "SELECT d.id, s.name FROM service_delivery d JOIN cluster_service s ON s.id = d.service WHERE d.id = ANY (?)")
+                .param(deliveries.toArray(UUID[]::new))
+                .query((row, n) -> Map.entry(row.getObject(1, UUID.class), row.getString(2)))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** All that a firm owes or paid, what is to be paid first before the rest. */
+    List<Charge> ofFirm(UUID organisation) {
+        return asked("SELECT * FROM " + CHARGES + " WHERE organisation = :firm ORDER BY status = 'PAID', pay_by, id")
+                .param("firm", organisation)
+                .query(ROW)
+                .list();
+    }
+
+    /** Lets payments of the same amount come one after another. */
+    Optional<Charge> locked(UUID delivery) {
+        jdbc.sql("SELECT id FROM service_delivery WHERE id = ? FOR NO KEY UPDATE")
+                .param(delivery)
+                .query(UUID.class)
+                .optional();
+        return find(delivery);
+    }
+
+    /** Those that are to be paid first come first, a page and one row more. */
+    List<Charge> page(Filter filter, @Nullable Cursor after, int rows) {
+        var query = filtered(
+                        "SELECT * FROM " + CHARGES + " WHERE id IN (SELECT id FROM " + brief(filter)
+                                + (after == null ? "" : " AND (pay_by, id) > (:payBy, :id)")
+                                + " ORDER BY pay_by, id LIMIT :rows) ORDER BY pay_by, id",
+                        filter)
+                .param("rows", rows);
+        query = after == null ? query : query.param("payBy", after.day(0)).param("id", after.id(1));
+        return query.query(ROW).list();
+    }
+
+    /** What they come to, by currency. */
+    List<ServiceIncome.Earned> sums(Filter filter) {
+        return filtered(
+                        "SELECT currency, sum(CASE status WHEN 'WRITTEN_OFF' THEN paid ELSE amount END) AS charged, sum(paid) AS paid,"
+                                + " coalesce(sum(amount - paid) FILTER (WHERE status = 'OVERDUE'), 0) AS overdue FROM "
+                                + brief(filter) + " GROUP BY currency ORDER BY currency",
+                        filter)
+                .query(SUM)
+                .list();
+    }
+
+    /**
+     * The first ones, in some spans of days, that are still to be paid and of which the acting person records it.
+     *
+     * @param firsts days with which the spans begin
+     * @param lasts days with which they end
+     * @param most of one span
+     */
+    List<Charge> due(List<LocalDate> firsts, List<LocalDate> lasts, int most) {
+        return access.bind(asked(
+                        "SELECT found.* FROM unnest(:firsts::date[], :lasts::date[]) AS span (first, last) CROSS JOIN LATERAL (SELECT * FROM "
+                                + CHARGES
+                                + " WHERE pay_by BETWEEN span.first AND span.last AND status = ANY (:statuses) AND "
+                                + RECORDED + " ORDER BY pay_by, id LIMIT :most) found ORDER BY pay_by, id"))
+                .param("firsts", firsts.stream().map(LocalDate::toString).toArray(String[]::new))
+                .param("lasts", lasts.stream().map(LocalDate::toString).toArray(String[]::new))
+                .param("statuses", names(ChargeList.OPEN.stream()))
+                .param("atWork", names(Arrays.stream(InitiativeStatus.values()).filter(InitiativeStatus::atWork)))
+                .param("most", most)
+                .query(ROW)
+                .list();
+    }
+
+    private static String brief(Filter filter) {
+        String which = (filter.initiative() == null ? "" : " AND s.initiative = :initiative")
+                + (filter.firm() == null ? "" : " AND d.organisation = :firm")
+                + (filter.seen() ? " AND " + SEEN : "");
+        return BRIEF.formatted(STATUS, which)
+                + (filter.statuses().isEmpty() ? " WHERE true" : " WHERE status = ANY (:statuses)");
+    }
+
+    private JdbcClient.StatementSpec filtered(String sql, Filter filter) {
+        return (filter.seen() ? access.bindAtWork(asked(sql)) : asked(sql))
+                .param("initiative", filter.initiative())
+                .param("firm", filter.firm())
+                .param("statuses", names(filter.statuses().stream()));
+    }
+
+    private static String[] names(Stream<? extends Enum<?>> constants) {
+        return constants.map(Enum::name).toArray(String[]::new);
+    }
+
+    private JdbcClient.StatementSpec asked(String sql) {
+        return jdbc.sql(sql).param("today", calendar.today());
+    }
+}

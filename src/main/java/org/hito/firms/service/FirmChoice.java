@@ -1,0 +1,106 @@
+package org.hito.firms.service;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.form.FormOption;
+import org.hito.organisation.enrolment.Participation;
+import org.hito.platform.Ids;
+import org.hito.platform.TaxId;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Firms that a delivery may name: a short list to choose from, however large the register is, and any other by id or tax id. */
+@Component
+class FirmChoice {
+
+    static final int OFFERED = 25;
+
+    /** Besides those of the initiative, only the first by name of each rank can be among the first of all. */
+    private static final String LIKELY =
+            """
+            WITH served AS MATERIALIZED (SELECT unnest(CAST((SELECT :served) AS uuid[])) AS id),
+            own AS MATERIALIZED (
+              SELECT organisation AS id FROM actor_standing WHERE initiative = :initiative AND standing IN ('PARTICIPANT', 'TO_DECIDE')),
+            firm AS NOT MATERIALIZED (
+              SELECT id, name, name_key, id IN (SELECT id FROM served) AS served,
+                constituted IS NOT TRUE OR municipality IS NULL OR chain_links = '{}' AS unknown
+              FROM organisation WHERE kind = 'FIRM' AND merged_into IS NULL)
+            SELECT id, name FROM (
+              SELECT * FROM firm WHERE id IN (SELECT id FROM own)
+              UNION (SELECT * FROM firm WHERE NOT served AND NOT unknown ORDER BY name_key, id LIMIT %1$d)
+              UNION (SELECT * FROM firm WHERE NOT served ORDER BY name_key, id LIMIT %1$d)
+              UNION (SELECT * FROM firm WHERE NOT unknown ORDER BY name_key, id LIMIT %1$d)
+              UNION (SELECT * FROM firm ORDER BY name_key, id LIMIT %1$d)) first
+            ORDER BY served, NOT EXISTS (SELECT 1 FROM own WHERE own.id = first.id), unknown, name_key, id LIMIT %1$d
+            """
+                    .formatted(OFFERED);
+
+    private final JdbcClient jdbc;
+    private final Participation participation;
+    private final MessageSource messages;
+
+    FirmChoice(JdbcClient jdbc, Participation participation, MessageSource messages) {
+        this.jdbc = jdbc;
+        this.participation = participation;
+        this.messages = messages;
+    }
+
+    /** Those that may be given the service come first, and of the others it is said that they may not. */
+    List<FormOption> offered(ClusterService service, Collection<UUID> served) {
+        List<FormOption> firms = likely(service.initiative(), served);
+        Set<UUID> outside = outside(service, firms.stream().map(FirmChoice::id).toList());
+        return Stream.concat(
+                        firms.stream().filter(it -> !outside.contains(id(it))),
+                        firms.stream().filter(it -> outside.contains(id(it))).map(this::told))
+                .toList();
+    }
+
+    /** Firms that are not given the service because it is free and they do not take part. */
+    Set<UUID> outside(ClusterService service, Collection<UUID> firms) {
+        return service.free() ? participation.outside(service.initiative(), firms) : Set.of();
+    }
+
+    private static UUID id(FormOption firm) {
+        return UUID.fromString(firm.value());
+    }
+
+    private FormOption told(FormOption firm) {
+        return new FormOption(
+                firm.value(),
+                messages.getMessage("delivery.outside", new Object[] {firm.label()}, LocaleContextHolder.getLocale()));
+    }
+
+    /** Those that were not served of late first, of them those of the initiative, then those of which enough is known, by name. */
+    private List<FormOption> likely(UUID initiative, Collection<UUID> served) {
+        return jdbc.sql(LIKELY)
+                .param("served", served.toArray(UUID[]::new))
+                .param("initiative", initiative)
+                .query((row, n) -> new FormOption(row.getString(1), row.getString(2)))
+                .list();
+    }
+
+    /** @param typed id or tax id */
+    Optional<FormOption> named(String typed) {
+        return jdbc.sql(
+                        """
+                        SELECT o.id, o.name FROM organisation named JOIN organisation o ON o.id = coalesce(named.merged_into, named.id)
+                        WHERE o.kind = 'FIRM' AND (o.id = :id::uuid OR named.tax_id = :taxId::text)
+                        ORDER BY named.merged_into IS NOT NULL LIMIT 1
+                        """)
+                .param("id", Ids.find(typed).orElse(null))
+                .param(
+                        "taxId",
+                        TaxId.read(typed)
+                                .filter(TaxId.Typed::right)
+                                .map(it -> it.taxId().digits())
+                                .orElse(null))
+                .query((row, n) -> new FormOption(row.getString(1), row.getString(2)))
+                .optional();
+    }
+}

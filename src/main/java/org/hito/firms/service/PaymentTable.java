@@ -1,0 +1,56 @@
+package org.hito.firms.service;
+
+import java.sql.Timestamp;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.platform.Rows;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Rows of what firms paid. */
+@Component
+class PaymentTable {
+
+    private static final Rows<Payment> ROW = Rows.of(Payment.class);
+
+    private final JdbcClient jdbc;
+
+    PaymentTable(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    List<Payment> of(UUID delivery) {
+        return jdbc.sql("SELECT * FROM service_payment WHERE delivery = ? ORDER BY day, recorded_at, id")
+                .param(delivery)
+                .query(ROW)
+                .list();
+    }
+
+    Set<String> receipts(UUID initiative) {
+        return jdbc.sql(
+                        """
+                        SELECT unnest(p.evidence) FROM service_payment p JOIN service_delivery d ON d.id = p.delivery
+                          JOIN cluster_service s ON s.id = d.service WHERE s.initiative = ?
+                        """)
+                .param(initiative)
+                .query(String.class)
+                .set();
+    }
+
+    void add(Payment it) {
+        jdbc.sql(
+                        """
+                        INSERT INTO service_payment (id, delivery, day, amount, evidence, recorded_by, recorded_at)
+                        VALUES (?, ?, ?, ?, ?, ?, ?)
+                        """)
+                .param(it.id())
+                .param(it.delivery())
+                .param(it.day())
+                .param(it.amount())
+                .param(it.evidence().toArray(String[]::new))
+                .param(it.recordedBy())
+                .param(Timestamp.from(it.recordedAt()))
+                .update();
+    }
+}

@@ -1,0 +1,125 @@
+package org.hito.firms.service;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Map;
+import org.hito.audit.Stream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.springframework.stereotype.Component;
+
+/** What happens to services, in the history of the initiative that offers them. */
+@Component
+class ServiceTrail {
+
+    private final Trail trail;
+
+    ServiceTrail(Trail trail) {
+        this.trail = trail;
+    }
+
+    void registered(ClusterService it) {
+        trail.record(entry("actor.service-registered", it)
+                .with("line", it.line().name())
+                .with("charging", it.charging().name())
+                .with("price", it.price())
+                .with("currency", it.currency())
+                .with("description", it.description()));
+    }
+
+    void retired(ClusterService it, String grounds, Instant at) {
+        trail.record(entry("actor.service-retired", it).with("grounds", grounds).with("retiredAt", at.toString()));
+    }
+
+    void delivered(ClusterService it, ServiceDelivery delivery, Map<String, String> evidence) {
+        Price price = delivery.price();
+        trail.record(entry("actor.service-delivered", it)
+                .with("delivery", delivery.id().toString())
+                .with("organisation", delivery.organisation().toString())
+                .with("firm", delivery.firm())
+                .with("day", delivery.day().toString())
+                .with("line", delivery.line().name())
+                .with("free", delivery.free())
+                .with("notes", delivery.notes())
+                .with("documents", delivery.evidence())
+                .with(
+                        "override",
+                        delivery.override() == null ? null : delivery.override().toString())
+                .with("price", price == null ? null : price.amount())
+                .with("currency", price == null ? null : price.currency())
+                .with("payBy", price == null ? null : price.payBy().toString())
+                .with("recordedAt", delivery.recordedAt().toString())
+                .evidence(evidence));
+    }
+
+    void paid(Charge it, Payment payment, Map<String, String> evidence) {
+        trail.record(entry("actor.service-paid", it)
+                .with("payment", payment.id().toString())
+                .with("amount", payment.amount())
+                .with("day", payment.day().toString())
+                .with("documents", payment.evidence())
+                .with("recordedAt", payment.recordedAt().toString())
+                .evidence(evidence));
+    }
+
+    void corrected(Charge before, Charge now, String grounds) {
+        trail.record(entry("actor.charge-corrected", now)
+                .with("price", now.amount())
+                .with("payBy", now.payBy().toString())
+                .changed("amount", before.amount(), now.amount())
+                .with("amountBefore", before.amount())
+                .with("payByBefore", before.payBy().toString())
+                .with("grounds", grounds));
+    }
+
+    void writtenOff(Charge it, String grounds) {
+        trail.record(entry("actor.charge-written-off", it)
+                .with("amount", it.left())
+                .with("amountBefore", it.amount())
+                .with("payByBefore", it.payBy().toString())
+                .with("grounds", grounds));
+    }
+
+    void promised(Charge it, LocalDate day, String words) {
+        trail.record(entry("actor.payment-promised", it)
+                .with("day", day.toString())
+                .with("amountBefore", it.amount())
+                .with("payByBefore", it.payBy().toString())
+                .with("grounds", words));
+    }
+
+    private static TrailEntry entry(String event, Charge it) {
+        return TrailEntry.of(Stream.initiative(it.initiative()), event)
+                .with("delivery", it.id().toString())
+                .with("organisation", it.organisation().toString())
+                .with("firm", it.firm())
+                .with("service", it.serviceName())
+                .with("currency", it.currency());
+    }
+
+    void asked(ClusterService it, ServiceDelivery earlier, String item, String grounds) {
+        trail.record(entry("actor.service-override-asked", it)
+                .with("organisation", earlier.organisation().toString())
+                .with("firm", earlier.firm())
+                .with("earlier", earlier.id().toString())
+                .with("item", item)
+                .with("grounds", grounds));
+    }
+
+    void decided(ServiceOverride it, ServiceOverride.Status status) {
+        trail.record(TrailEntry.of(
+                        Stream.initiative(it.initiative()),
+                        status == ServiceOverride.Status.GRANTED
+                                ? "actor.service-override-granted"
+                                : "actor.service-override-refused")
+                .with("service", it.serviceName())
+                .with("firm", it.firm())
+                .with("item", it.item().toString()));
+    }
+
+    private static TrailEntry entry(String event, ClusterService it) {
+        return TrailEntry.of(Stream.initiative(it.initiative()), event)
+                .with("id", it.id().toString())
+                .with("service", it.name());
+    }
+}

@@ -1,0 +1,48 @@
+package org.hito.firms.service;
+
+import java.util.List;
+import java.util.Optional;
+import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.Organisation;
+import org.hito.platform.web.Moments;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+
+/** A firm that signs in reads which services it was given; others read them on its page, page by page. */
+@Component
+@Order(1)
+class ServicesOfFirm implements AboutOrganisation {
+
+    private final DeliveryTable deliveries;
+    private final Moments moments;
+    private final MessageSource messages;
+
+    ServicesOfFirm(DeliveryTable deliveries, Moments moments, MessageSource messages) {
+        this.deliveries = deliveries;
+        this.moments = moments;
+        this.messages = messages;
+    }
+
+    @Override
+    public Optional<Section> toItself(Organisation organisation) {
+        List<ServiceDelivery> got = deliveries.ofFirm(organisation.id());
+        return got.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Section(
+                        Topic.GOT,
+                        text("delivery.received"),
+                        null,
+                        got.stream().map(this::line).toList(),
+                        List.of(new Figure(String.valueOf(got.size()), text("delivery.got.number", got.size())))));
+    }
+
+    private Line line(ServiceDelivery it) {
+        return new Line(it.serviceName(), it.initiativeName() + " · " + moments.day(it.day()), null, null, it.day());
+    }
+
+    private String text(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

@@ -1,0 +1,17 @@
+package org.hito.firms.service;
+
+import org.hito.identity.community.NumberSetting;
+import org.hito.platform.CommunityProfile;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+
+/** For how many months a firm is not given a free service of the same line again. */
+@Component
+@Order(62)
+class WindowMonths extends NumberSetting {
+
+    WindowMonths(CommunityProfile profile, @Value("${hito.services.window-months:24}") long configured) {
+        super(profile, "SERVICE_WINDOW", configured, 0, 240);
+    }
+}

@@ -1,0 +1,3 @@
+package org.hito.firms.service;
+
+record WriteOffChargeForm(String grounds) {}

@@ -1,0 +1,93 @@
+package org.hito.firms.service.web;
+
+import java.util.Optional;
+import java.util.Set;
+import org.hito.firms.service.ChargeList;
+import org.hito.firms.service.ChargeStatus;
+import org.hito.firms.service.CorrectCharge;
+import org.hito.firms.service.RecordPayment;
+import org.hito.firms.service.WriteOffCharge;
+import org.hito.platform.Constants;
+import org.hito.platform.Ids;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.hito.workflow.task.SentForm;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** What firms owe for services, by API; a payment is the form {@code record-payment}. */
+@RestController
+@RequestMapping("/api/charges")
+class ChargeApi {
+
+    private final ChargeList charges;
+    private final ChargeViews views;
+    private final RecordPayment record;
+    private final CorrectCharge correct;
+    private final WriteOffCharge writeOff;
+
+    ChargeApi(
+            ChargeList charges,
+            ChargeViews views,
+            RecordPayment record,
+            CorrectCharge correct,
+            WriteOffCharge writeOff) {
+        this.charges = charges;
+        this.views = views;
+        this.record = record;
+        this.correct = correct;
+        this.writeOff = writeOff;
+    }
+
+    /** Of the initiatives that the caller sees, what is to be paid first comes first; {@code status=OVERDUE} tells what is late. */
+    @GetMapping
+    PageOf<ChargeJson> list(
+            @RequestParam(required = false) @Nullable String initiative,
+            @RequestParam(required = false) @Nullable String firm,
+            @RequestParam(defaultValue = "") String status,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
+        ChargeStatus now = Constants.ifNamed(ChargeStatus.values(), status);
+        Optional<Ids.Filter> of = Ids.filter(initiative);
+        Optional<Ids.Filter> by = Ids.filter(firm);
+        int rows = PageLimit.of(limit);
+        return of.isEmpty() || by.isEmpty()
+                ? PageOf.empty()
+                : charges.page(
+                                new ChargeList.Filter(
+                                        of.get().id(), by.get().id(), now == null ? Set.of() : Set.of(now)),
+                                after,
+                                rows)
+                        .map(ChargeJson::of);
+    }
+
+    /** @param id that of the delivery */
+    @GetMapping("/{id}")
+    ChargeJson charge(@PathVariable String id) {
+        return views.whole(views.seen(id));
+    }
+
+    /** Records what the firm paid, in part or whole, with its receipt. */
+    @PostMapping("/{id}/payments")
+    ChargeJson pay(@PathVariable String id, @RequestBody SentForm sent) {
+        return views.whole(record.submitted(ChargeViews.id(id), sent));
+    }
+
+    /** The right amount and last day, with the reason, by the form {@code correct-charge}. */
+    @PostMapping("/{id}/correction")
+    ChargeJson correct(@PathVariable String id, @RequestBody SentForm sent) {
+        return views.whole(correct.submitted(ChargeViews.id(id), sent));
+    }
+
+    /** What is left is not expected any more, with the reason, by the form {@code write-off-charge}. */
+    @PostMapping("/{id}/write-off")
+    ChargeJson writeOff(@PathVariable String id, @RequestBody SentForm sent) {
+        return views.whole(writeOff.submitted(ChargeViews.id(id), sent));
+    }
+}

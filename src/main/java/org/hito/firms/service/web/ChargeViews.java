@@ -1,0 +1,104 @@
+package org.hito.firms.service.web;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.firms.service.Charge;
+import org.hito.firms.service.ChargeChange;
+import org.hito.firms.service.ChargeList;
+import org.hito.firms.service.ChargeReminders;
+import org.hito.firms.service.CorrectCharge;
+import org.hito.firms.service.Payment;
+import org.hito.firms.service.RecordPayment;
+import org.hito.firms.service.WriteOffCharge;
+import org.hito.firms.service.web.ChargeJson.ChangeJson;
+import org.hito.firms.service.web.ChargeJson.PaymentJson;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.platform.Ids;
+import org.hito.platform.Leave;
+import org.springframework.stereotype.Component;
+
+/** What a firm owes as pages and programs are told of it, with payments and the names of who recorded them. */
+@Component
+class ChargeViews {
+
+    private final ChargeList charges;
+    private final RecordPayment record;
+    private final CorrectCharge correct;
+    private final WriteOffCharge writeOff;
+    private final ChargeReminders reminders;
+    private final People people;
+
+    ChargeViews(
+            ChargeList charges,
+            RecordPayment record,
+            CorrectCharge correct,
+            WriteOffCharge writeOff,
+            ChargeReminders reminders,
+            People people) {
+        this.charges = charges;
+        this.record = record;
+        this.correct = correct;
+        this.writeOff = writeOff;
+        this.reminders = reminders;
+        this.people = people;
+    }
+
+    static UUID id(String id) {
+        return Ids.of(id, "problem.charge-not-found");
+    }
+
+    /** The charge, if the acting person sees it. */
+    Charge seen(String id) {
+        return charges.get(id(id));
+    }
+
+    ChargeJson whole(Charge it) {
+        List<Payment> payments = charges.payments(it);
+        List<ChargeChange> changes = charges.changes(it);
+        Map<UUID, PersonView> recorders = people.all(Stream.concat(
+                        payments.stream().map(Payment::recordedBy),
+                        changes.stream().map(ChargeChange::person).filter(Objects::nonNull))
+                .collect(Collectors.toSet()));
+        return ChargeJson.of(
+                it,
+                payments.stream().map(paid -> json(paid, recorders)).toList(),
+                changes.stream().map(change -> json(change, recorders)).toList(),
+                reminders.of(it.id()),
+                may(it));
+    }
+
+    private List<String> may(Charge it) {
+        Map<String, Leave> acts = new LinkedHashMap<>();
+        acts.put("pay", record.leave(it));
+        acts.put("correct", correct.leave(it));
+        acts.put("write-off", writeOff.leave(it));
+        return acts.entrySet().stream()
+                .filter(act -> act.getValue().isGiven())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static ChangeJson json(ChargeChange it, Map<UUID, PersonView> people) {
+        PersonView by = it.person() == null ? null : people.get(it.person());
+        return new ChangeJson(
+                it.kind(),
+                it.amountBefore(),
+                it.payByBefore(),
+                it.promisedFor(),
+                it.grounds(),
+                by == null ? null : by.username(),
+                it.at());
+    }
+
+    private static PaymentJson json(Payment it, Map<UUID, PersonView> recorders) {
+        PersonView recorder = recorders.get(it.recordedBy());
+        return new PaymentJson(
+                it.id(), it.day(), it.amount(), it.evidence(), recorder == null ? null : recorder.username());
+    }
+}

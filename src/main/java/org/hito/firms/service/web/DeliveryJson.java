@@ -1,0 +1,50 @@
+package org.hito.firms.service.web;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.hito.firms.service.Charging;
+import org.hito.firms.service.Price;
+import org.hito.firms.service.ServiceDelivery;
+import org.hito.firms.service.ServiceLine;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A service given to a firm, for programs.
+ *
+ * @param charging of the service on that day
+ * @param override id of the request by which the council allowed to give it again
+ * @param price what the firm is to pay; {@code /api/charges/{id}} with the id of the delivery says what it paid
+ */
+record DeliveryJson(
+        UUID id,
+        Named service,
+        Named firm,
+        UUID initiative,
+        String initiativeName,
+        ServiceLine line,
+        Charging charging,
+        LocalDate day,
+        String notes,
+        List<String> evidence,
+        @Nullable UUID override,
+        @Nullable Price price) {
+
+    record Named(UUID id, String name) {}
+
+    static DeliveryJson of(ServiceDelivery it) {
+        return new DeliveryJson(
+                it.id(),
+                new Named(it.service(), it.serviceName()),
+                new Named(it.organisation(), it.firm()),
+                it.initiative(),
+                it.initiativeName(),
+                it.line(),
+                it.free() ? Charging.FREE : Charging.CHARGED,
+                it.day(),
+                it.notes(),
+                it.evidence(),
+                it.override(),
+                it.price());
+    }
+}

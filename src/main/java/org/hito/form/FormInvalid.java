@@ -1,0 +1,37 @@
+package org.hito.form;
+
+import java.util.List;
+import org.hito.platform.InvalidData;
+
+/** What was sent does not fit its form. */
+public class FormInvalid extends InvalidData {
+
+    private final String form;
+    private final transient List<FieldError> fieldErrors;
+
+    public FormInvalid(String form, List<FieldError> fieldErrors, List<Error> errors) {
+        super(errors, "problem.form-invalid", errors.size());
+        this.form = form;
+        this.fieldErrors = fieldErrors;
+    }
+
+    public List<FieldError> fieldErrors() {
+        return fieldErrors;
+    }
+
+    /** Whether a rule of the method is among the reasons. */
+    @Override
+    public boolean refuses() {
+        return fieldErrors.stream().anyMatch(FieldError::isByRule);
+    }
+
+    /** The rule that refuses it: for the record, without what was typed. */
+    @Override
+    public String detail() {
+        return fieldErrors.stream()
+                .filter(FieldError::isByRule)
+                .map(FieldError::messageKey)
+                .findFirst()
+                .orElse(form);
+    }
+}

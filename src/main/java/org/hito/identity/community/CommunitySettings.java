@@ -1,0 +1,34 @@
+package org.hito.identity.community;
+
+import java.util.Optional;
+import org.hito.platform.CommunityProfile;
+import org.hito.platform.ReadOnce;
+import org.springframework.stereotype.Component;
+
+/** Tells modules what holds in this community. */
+@Component
+public class CommunitySettings {
+
+    private final SettingTable table;
+    private final CommunityProfile profile;
+
+    CommunitySettings(SettingTable table, CommunityProfile profile) {
+        this.table = table;
+        this.profile = profile;
+    }
+
+    private record Asked(String setting) {}
+
+    public String value(CommunitySetting setting) {
+        return decided(setting).map(SettingTable.Decided::value).orElseGet(setting::configured);
+    }
+
+    /** The same from memory, for what is asked at every step; another copy of Hito follows a decision within seconds. */
+    public String held(CommunitySetting setting) {
+        return profile.decided(setting.name()).orElseGet(setting::configured);
+    }
+
+    Optional<SettingTable.Decided> decided(CommunitySetting setting) {
+        return ReadOnce.read(new Asked(setting.name()), () -> table.find(setting.name()));
+    }
+}

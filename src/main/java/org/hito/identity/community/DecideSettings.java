@@ -1,0 +1,112 @@
+package org.hito.identity.community;
+
+import java.time.Clock;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.audit.Stream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.platform.BadInput;
+import org.hito.platform.NotFound;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/** An administrator decides for the community; what was and what is stands in the trail. */
+@Component
+public class DecideSettings {
+
+    static final String CHANGED = "community.setting-changed";
+
+    private final List<CommunitySetting> all;
+    private final CommunitySettings settings;
+    private final SettingTable table;
+    private final People people;
+    private final Community community;
+    private final Trail trail;
+    private final ApplicationEventPublisher events;
+    private final Clock clock;
+
+    DecideSettings(
+            List<CommunitySetting> all,
+            CommunitySettings settings,
+            SettingTable table,
+            People people,
+            Community community,
+            Trail trail,
+            ApplicationEventPublisher events,
+            Clock clock) {
+        this.all = all;
+        this.settings = settings;
+        this.table = table;
+        this.people = people;
+        this.community = community;
+        this.trail = trail;
+        this.events = events;
+        this.clock = clock;
+    }
+
+    @Transactional
+    public Community.Settled decide(String name, @Nullable String value) {
+        UUID by = people.require(Role.ADMINISTRATOR).id();
+        CommunitySetting setting = setting(name);
+        put(setting, setting.read(value == null ? "" : value.strip()), by);
+        return community.settled(setting);
+    }
+
+    /**
+     * Several at once, all or none. What is sent as it stands is left alone.
+     *
+     * @throws SettingsRefused naming each that cannot be taken
+     */
+    @Transactional
+    public void decide(Map<String, String> sent) {
+        decide(sent, Map.of());
+    }
+
+    /** @param known what was refused before it came here, to be told with the rest */
+    @Transactional
+    public void decide(Map<String, String> sent, Map<String, BadInput> known) {
+        UUID by = people.require(Role.ADMINISTRATOR).id();
+        Map<CommunitySetting, String> read = new LinkedHashMap<>();
+        Map<String, BadInput> refused = new LinkedHashMap<>(known);
+        sent.forEach((name, value) -> {
+            CommunitySetting setting = setting(name);
+            String typed = value.strip();
+            if (!typed.equals(settings.value(setting))) {
+                try {
+                    read.put(setting, setting.read(typed));
+                } catch (BadInput refusal) {
+                    refused.put(name, refusal);
+                }
+            }
+        });
+        if (!refused.isEmpty()) {
+            throw new SettingsRefused(refused);
+        }
+        read.forEach((setting, value) -> put(setting, value, by));
+    }
+
+    private void put(CommunitySetting setting, String value, UUID by) {
+        String before = settings.value(setting);
+        if (!before.equals(value)) {
+            table.put(setting.name(), new SettingTable.Decided(value, by, clock.instant()));
+            trail.record(TrailEntry.of(Stream.SYSTEM, CHANGED)
+                    .with("communitySetting", setting.name())
+                    .changed("settingValue", before, value));
+            events.publishEvent(new SettingChanged(setting.name()));
+        }
+    }
+
+    private CommunitySetting setting(String name) {
+        return all.stream()
+                .filter(it -> it.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new NotFound("problem.setting-not-found"));
+    }
+}

@@ -1,0 +1,29 @@
+package org.hito.identity.community;
+
+import java.util.Optional;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Pictures that were a logo once; what was shown on an earlier day can still be shown. */
+@Component
+class LogoTable {
+
+    private final JdbcClient jdbc;
+
+    LogoTable(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    Optional<byte[]> find(String name) {
+        return jdbc.sql("SELECT content FROM community_logo WHERE name = ?")
+                .param(name)
+                .query((row, n) -> row.getBytes(1))
+                .optional();
+    }
+
+    void keep(String name, byte[] content) {
+        jdbc.sql("INSERT INTO community_logo (name, content) VALUES (?, ?) ON CONFLICT (name) DO NOTHING")
+                .params(name, content)
+                .update();
+    }
+}

@@ -1,0 +1,140 @@
+package org.hito.identity.community;
+
+import java.awt.Graphics2D;
+import java.awt.RenderingHints;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Base64;
+import java.util.Iterator;
+import java.util.Optional;
+import javax.imageio.ImageIO;
+import javax.imageio.ImageReader;
+import javax.imageio.stream.ImageInputStream;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.platform.BadInput;
+import org.hito.platform.Colour;
+import org.hito.platform.CommunityProfile;
+import org.hito.platform.Sha256;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Takes a picture as the logo of the community: drawn anew as a small PNG, so that nothing but its points is handed on. */
+@Component
+public class Logos {
+
+    private static final int MOST_BYTES = 4_000_000;
+    private static final int MOST_POINTS = 6000;
+    private static final int WIDTH = 640;
+    private static final int HEIGHT = 200;
+    private static final int SEEN = 128;
+
+    /** Brighter than this on average, a picture without a ground of its own is lost on a light page. */
+    private static final double TOO_BRIGHT = 0.8;
+
+    private final LogoTable table;
+    private final DecideSettings decisions;
+    private final People people;
+
+    Logos(LogoTable table, DecideSettings decisions, People people) {
+        this.table = table;
+        this.decisions = decisions;
+        this.people = people;
+    }
+
+    public Optional<byte[]> find(String name) {
+        return table.find(name);
+    }
+
+    /** The picture itself as an address, for papers, which fetch nothing; nothing where there is none. */
+    public String asAddress(String name) {
+        return find(name)
+                .map(it -> "data:image/png;base64," + Base64.getEncoder().encodeToString(it))
+                .orElse("");
+    }
+
+    @Transactional
+    public Community.Settled choose(byte[] picture) {
+        return decisions.decide(CommunityProfile.LOGO, keep(picture));
+    }
+
+    /** @return under which name it can be chosen */
+    @Transactional
+    public String keep(byte[] picture) {
+        people.require(Role.ADMINISTRATOR);
+        BufferedImage logo = smaller(read(picture));
+        if (lostOnLight(logo)) {
+            throw new BadInput("problem.setting-logo-bright");
+        }
+        byte[] content = png(logo);
+        String name = Sha256.hex(content).substring(0, 12) + ".png";
+        table.keep(name, content);
+        return name;
+    }
+
+    private static BufferedImage read(byte[] picture) {
+        if (picture.length > MOST_BYTES) {
+            throw new BadInput("problem.file-too-large", MOST_BYTES / 1_000_000);
+        }
+        try (ImageInputStream stream = ImageIO.createImageInputStream(new ByteArrayInputStream(picture))) {
+            Iterator<ImageReader> readers = ImageIO.getImageReaders(stream);
+            if (readers.hasNext()) {
+                ImageReader reader = readers.next();
+                reader.setInput(stream);
+                // asked first: a small file can unfold to a picture that fills the memory
+                if (reader.getWidth(0) > MOST_POINTS || reader.getHeight(0) > MOST_POINTS) {
+                    throw new BadInput("problem.picture-too-large", MOST_POINTS);
+                }
+                return reader.read(0);
+            }
+        } catch (BadInput tooLarge) {
+            throw tooLarge;
+        } catch (IOException | RuntimeException unreadable) {
+            throw new BadInput("problem.setting-logo", MOST_BYTES / 1_000_000);
+        }
+        throw new BadInput("problem.setting-logo", MOST_BYTES / 1_000_000);
+    }
+
+    private static BufferedImage smaller(BufferedImage picture) {
+        double share =
+                Math.min(1, Math.min((double) WIDTH / picture.getWidth(), (double) HEIGHT / picture.getHeight()));
+        int width = Math.max(1, (int) Math.round(picture.getWidth() * share));
+        int height = Math.max(1, (int) Math.round(picture.getHeight() * share));
+        BufferedImage small = new BufferedImage(width, height, BufferedImage.TYPE_INT_ARGB);
+        Graphics2D pen = small.createGraphics();
+        pen.setRenderingHint(RenderingHints.KEY_INTERPOLATION, RenderingHints.VALUE_INTERPOLATION_BICUBIC);
+        pen.setRenderingHint(RenderingHints.KEY_RENDERING, RenderingHints.VALUE_RENDER_QUALITY);
+        pen.drawImage(picture, 0, 0, width, height, null);
+        pen.dispose();
+        return small;
+    }
+
+    private static boolean lostOnLight(BufferedImage logo) {
+        long seen = 0;
+        double light = 0;
+        for (int y = 0; y < logo.getHeight(); y++) {
+            for (int x = 0; x < logo.getWidth(); x++) {
+                int point = logo.getRGB(x, y);
+                if (point >>> 24 >= SEEN) {
+                    seen++;
+                    light += new Colour(point >> 16 & 255, point >> 8 & 255, point & 255).luminance();
+                }
+            }
+        }
+        boolean ownGround = seen > 0.98 * logo.getWidth() * logo.getHeight();
+        return seen == 0 || !ownGround && light / seen > TOO_BRIGHT;
+    }
+
+    private static byte[] png(BufferedImage logo) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try {
+            ImageIO.write(logo, "png", bytes);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+}

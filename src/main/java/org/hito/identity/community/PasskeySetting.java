@@ -1,0 +1,49 @@
+package org.hito.identity.community;
+
+import java.util.Arrays;
+import java.util.List;
+import org.hito.identity.IdentitySettings;
+import org.hito.identity.PasskeyRule;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+
+/** Who shows a passkey when signing in. */
+@Component
+@Order(30)
+class PasskeySetting implements CommunitySetting, PasskeyRule {
+
+    private final IdentitySettings configured;
+    private final CommunitySettings settings;
+
+    PasskeySetting(IdentitySettings configured, CommunitySettings settings) {
+        this.configured = configured;
+        this.settings = settings;
+    }
+
+    @Override
+    public Use now() {
+        return Use.valueOf(settings.value(this));
+    }
+
+    @Override
+    public String name() {
+        return "PASSKEYS";
+    }
+
+    @Override
+    public String configured() {
+        return configured.passkeys().name();
+    }
+
+    @Override
+    public Part part() {
+        return Part.ACCESS;
+    }
+
+    @Override
+    public List<SettingChoice> choices() {
+        return Arrays.stream(Use.values())
+                .map(it -> new SettingChoice(it.name(), null))
+                .toList();
+    }
+}

@@ -1,0 +1,53 @@
+package org.hito.identity.community;
+
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Decisions of the community as they are stored. */
+@Component
+class SettingTable {
+
+    record Decided(String value, UUID by, Instant at) {}
+
+    private final JdbcClient jdbc;
+
+    SettingTable(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    Optional<Decided> find(String name) {
+        return jdbc.sql("SELECT value, changed_by, changed_at FROM community_setting WHERE name = ?")
+                .param(name)
+                .query((row, n) -> new Decided(
+                        row.getString(1),
+                        row.getObject(2, UUID.class),
+                        row.getTimestamp(3).toInstant()))
+                .optional();
+    }
+
+    /** Every value by the name of its setting. */
+    Map<String, String> all() {
+        Map<String, String> all = new HashMap<>();
+        jdbc.sql("SELECT name, value FROM community_setting").query(row -> {
+            all.put(row.getString(1), row.getString(2));
+        });
+        return all;
+    }
+
+    void put(String name, Decided decided) {
+        jdbc.sql(
+                        """
+                        INSERT INTO community_setting (name, value, changed_by, changed_at) VALUES (?, ?, ?, ?)
+                        ON CONFLICT (name) DO UPDATE SET value = excluded.value, changed_by = excluded.changed_by,
+                          changed_at = excluded.changed_at
+                        """)
+                .params(name, decided.value(), decided.by(), Timestamp.from(decided.at()))
+                .update();
+    }
+}

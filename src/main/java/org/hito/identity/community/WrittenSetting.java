@@ -1,0 +1,29 @@
+package org.hito.identity.community;
+
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.hito.platform.BadInput;
+
+/** A setting that people write instead of choosing it. */
+public record WrittenSetting(String name, Part part, Kind kind, String configured, UnaryOperator<String> reader)
+        implements CommunitySetting {
+
+    /** One line of text. */
+    static String line(String typed, int shortest, int longest) {
+        String line = typed.replaceAll("\\s+", " ");
+        if (line.length() < shortest || line.length() > longest || line.chars().anyMatch(Character::isISOControl)) {
+            throw new BadInput("problem.setting-text", shortest, longest);
+        }
+        return line;
+    }
+
+    @Override
+    public List<SettingChoice> choices() {
+        return List.of();
+    }
+
+    @Override
+    public String read(String typed) {
+        return reader.apply(typed);
+    }
+}

@@ -1,0 +1,210 @@
+package org.hito.identity.community.web;
+
+import java.io.IOException;
+import java.text.NumberFormat;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.hito.identity.community.Community;
+import org.hito.identity.community.CommunitySetting;
+import org.hito.identity.community.CommunitySetting.SettingChoice;
+import org.hito.identity.community.DecideSettings;
+import org.hito.identity.community.Logos;
+import org.hito.identity.community.SettingsRefused;
+import org.hito.platform.BadInput;
+import org.hito.platform.Colour;
+import org.hito.platform.CommunityProfile;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.multipart.MultipartFile;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** The page of the community: each setting with what it means, and who changed what. */
+@Controller
+@RequestMapping("/community")
+class CommunityPages {
+
+    private static final String PAGE = "redirect:/community";
+    private static final String NOTICE = "notice";
+    private static final String CHANGED = "community.changed";
+
+    private final Community community;
+    private final DecideSettings decisions;
+    private final Logos logos;
+    private final MessageSource texts;
+
+    CommunityPages(Community community, DecideSettings decisions, Logos logos, MessageSource texts) {
+        this.community = community;
+        this.decisions = decisions;
+        this.logos = logos;
+        this.texts = texts;
+    }
+
+    /** Values in words. */
+    public final class Words {
+
+        private final Locale language;
+        private final Map<String, List<SettingChoice>> choices;
+
+        private Words(Locale language, List<Community.Settled> settled) {
+            this.language = language;
+            this.choices =
+                    settled.stream().collect(Collectors.toMap(Community.Settled::name, Community.Settled::choices));
+        }
+
+        /** "Compuertas entre dos: de «No» a «Sí»"; of pictures only that there is another. */
+        public String change(Community.SettingDecided change) {
+            String setting = change.setting();
+            String title = String.valueOf(texts.getMessage("CommunitySetting." + setting, null, setting, language));
+            if (setting.equals(CommunityProfile.LOGO)) {
+                return text(
+                        change.after().isEmpty() ? "community.logo.gone" : "community.logo.changed", language, title);
+            }
+            return text("community.change", language, title, of(setting, change.before()), of(setting, change.after()));
+        }
+
+        /** The name of what was chosen, or what was written. */
+        public String of(String setting, String value) {
+            return choices.getOrDefault(setting, List.of()).stream()
+                    .filter(it -> it.value().equals(value))
+                    .findFirst()
+                    .map(this::of)
+                    .orElseGet(() -> of(value));
+        }
+
+        public String of(SettingChoice choice) {
+            return choice.name() == null ? of(choice.value()) : choice.name();
+        }
+
+        /** A value without a text is what somebody wrote; nothing is said as such, and a number with its thousands apart. */
+        public String of(String value) {
+            if (value.matches("\\d{1,18}")) {
+                return NumberFormat.getIntegerInstance(language).format(Long.parseLong(value));
+            }
+            return value.isEmpty()
+                    ? text("community.nothing", language)
+                    : String.valueOf(texts.getMessage("SettingValue." + value, null, value, language));
+        }
+
+        /** What becomes of a colour on light and dark pages. */
+        public @Nullable Colour colour(String value) {
+            return Colour.read(value).orElse(null);
+        }
+    }
+
+    @GetMapping
+    ModelAndView show(Locale language) {
+        return page(language, Map.of(), Map.of());
+    }
+
+    /** @param typed what was sent and refused, which is shown again */
+    private ModelAndView page(Locale language, Map<String, String> typed, Map<String, String> wrong) {
+        List<Community.Settled> settled = community.settled();
+        Map<CommunitySetting.Part, List<Community.Settled>> parts = settled.stream()
+                .collect(Collectors.groupingBy(Community.Settled::part, TreeMap::new, Collectors.toList()));
+        return new ModelAndView("community/community")
+                .addObject("parts", parts)
+                .addObject("typed", typed)
+                .addObject("wrong", wrong)
+                .addObject("changes", community.changes())
+                .addObject("mayChange", community.mayChange())
+                .addObject("words", new Words(language, settled));
+    }
+
+    /** All together, whichever button was pressed, so that nothing typed is lost. */
+    @PostMapping
+    ModelAndView decide(
+            @RequestParam Map<String, String> sent,
+            @RequestParam(required = false) @Nullable MultipartFile picture,
+            Locale language,
+            RedirectAttributes flash)
+            throws IOException {
+        Map<String, String> values = changed(sent);
+        Map<String, BadInput> refusedPicture = new HashMap<>();
+        if (picture != null && !picture.isEmpty()) {
+            try {
+                values.put(CommunityProfile.LOGO, logos.keep(picture.getBytes()));
+            } catch (BadInput refused) {
+                refusedPicture.put(CommunityProfile.LOGO, refused);
+            }
+        } else if (sent.containsKey("without")) {
+            values.put(CommunityProfile.LOGO, "");
+        }
+        try {
+            decisions.decide(values, refusedPicture);
+        } catch (SettingsRefused refused) {
+            Map<String, String> wrong = refused.refusals().entrySet().stream()
+                    .collect(Collectors.toMap(Map.Entry::getKey, it -> say(it.getValue(), language)));
+            ModelAndView page = page(language, values, wrong);
+            page.setStatus(HttpStatus.UNPROCESSABLE_CONTENT);
+            return page;
+        }
+        flash.addFlashAttribute(NOTICE, CHANGED);
+        return new ModelAndView(PAGE);
+    }
+
+    /** Without what stands as it was shown: somebody else may have decided it since. Other parameters are no settings. */
+    private static Map<String, String> changed(Map<String, String> sent) {
+        Map<String, String> changed = new HashMap<>();
+        sent.forEach((name, value) -> {
+            String shown = sent.get("was-" + name);
+            if (name.matches("[A-Z][A-Z_]*") && (shown == null || !plain(shown).equals(plain(value)))) {
+                changed.put(name, value);
+            }
+        });
+        return changed;
+    }
+
+    private static String plain(String sent) {
+        return sent.replace("\r\n", "\n").strip();
+    }
+
+    @PostMapping("/logo")
+    ModelAndView logo(@RequestParam MultipartFile file, Locale language, RedirectAttributes flash) throws IOException {
+        try {
+            logos.choose(file.getBytes());
+        } catch (BadInput refused) {
+            ModelAndView page = page(language, Map.of(), Map.of("LOGO", say(refused, language)));
+            page.setStatus(HttpStatus.UNPROCESSABLE_CONTENT);
+            return page;
+        }
+        flash.addFlashAttribute(NOTICE, CHANGED);
+        return new ModelAndView(PAGE);
+    }
+
+    /** Whoever reloads the answer to a picture, or changes its language, comes back to the page. */
+    @GetMapping("/logo")
+    String back() {
+        return PAGE;
+    }
+
+    @PostMapping("/{setting}")
+    String decide(
+            @PathVariable String setting,
+            @RequestParam(required = false) @Nullable String value,
+            RedirectAttributes flash) {
+        decisions.decide(setting, value);
+        flash.addFlashAttribute(NOTICE, CHANGED);
+        return PAGE;
+    }
+
+    private String say(BadInput refused, Locale language) {
+        return text(refused.messageKey(), language, refused.args());
+    }
+
+    private String text(String key, Locale language, Object... args) {
+        return Objects.requireNonNull(texts.getMessage(key, args, language));
+    }
+}

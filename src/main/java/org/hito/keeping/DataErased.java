@@ -1,4 +1,0 @@
-package org.hito.keeping;
-
-/** Data of a person are gone from here: whatever was prepared before and still lies somewhere has them. */
-public record DataErased() {}

@@ -1,7 +1,0 @@
-package org.hito.keeping;
-
-/** How long sent mails are kept, which whoever installs Hito decides. */
-public interface MailsKept {
-
-    long days();
-}

@@ -1,0 +1,31 @@
+package org.hito.organisation.contact;
+
+import org.hito.identity.FirmAccounts;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** The account of a contact lasts no longer than the consent. */
+@Component
+class ContactAccounts {
+
+    private final FirmAccounts accounts;
+
+    ContactAccounts(FirmAccounts accounts) {
+        this.accounts = accounts;
+    }
+
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void end(Contact contact) {
+        if (contact.account() != null) {
+            accounts.close(contact.account());
+        }
+    }
+
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void forget(Contact contact) {
+        if (contact.account() != null) {
+            accounts.forget(contact.account());
+        }
+    }
+}

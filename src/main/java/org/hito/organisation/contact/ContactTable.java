@@ -1,0 +1,147 @@
+package org.hito.organisation.contact;
+
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.audit.SealedValues;
+import org.hito.platform.NotFound;
+import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Rows of contacts; of one whose consent is withdrawn no values are read. */
+@Component
+class ContactTable {
+
+    private static final Rows<Contact> ROW = Rows.of(Contact.class);
+
+    private static final String SELECT =
+            """
+            SELECT c.*, CASE WHEN c.withdrawn_at IS NULL THEN v.data END AS person
+            FROM actor_contact c LEFT JOIN actor_contact_value v ON v.contact = c.id
+            """;
+
+    private final JdbcClient jdbc;
+
+    ContactTable(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    void add(Contact contact, SealedValues values) {
+        jdbc.sql(
+                        """
+                        INSERT INTO actor_contact (id, organisation, purpose, text_version, obtained, consented_on, recorded_by, recorded_at, commitment)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
+                        """)
+                .params(
+                        contact.id(),
+                        contact.organisation(),
+                        contact.purpose().name(),
+                        contact.textVersion(),
+                        contact.obtained().name(),
+                        contact.consentedOn(),
+                        contact.recordedBy(),
+                        Timestamp.from(contact.recordedAt()),
+                        contact.commitment())
+                .update();
+        jdbc.sql("INSERT INTO actor_contact_value (contact, salt, data) VALUES (?, ?, ?)")
+                .params(contact.id(), values.salt(), values.data())
+                .update();
+    }
+
+    List<Contact> of(UUID organisation) {
+        return jdbc.sql(SELECT + " WHERE c.organisation = ? ORDER BY c.recorded_at, c.id")
+                .param(organisation)
+                .query(ROW)
+                .list();
+    }
+
+    /** Names of those who may be reached, of organisations that take part in one of these initiatives. */
+    List<PeopleToName.Named> namedIn(Collection<UUID> initiatives) {
+        return jdbc.sql(
+                        """
+                        SELECT DISTINCT v.data::jsonb ->> 'name' AS name, o.name AS organisation
+                        FROM actor_contact c JOIN actor_contact_value v ON v.contact = c.id JOIN organisation o ON o.id = c.organisation
+                        WHERE c.withdrawn_at IS NULL
+                          AND EXISTS (SELECT 1 FROM actor a WHERE a.organisation = c.organisation AND a.initiative = ANY (?))
+                        ORDER BY name, organisation
+                        """)
+                .param(initiatives.toArray(UUID[]::new))
+                .query(PeopleToName.Named.class)
+                .list();
+    }
+
+    /** Where people of organisations that take part in an initiative may be reached. */
+    List<ContactsWithAccount.Reached> reachedIn(UUID initiative) {
+        return jdbc.sql(
+                        """
+                        SELECT DISTINCT c.organisation, lower(v.data::jsonb ->> 'mail') AS mail
+                        FROM actor_contact c JOIN actor_contact_value v ON v.contact = c.id
+                          JOIN actor a ON a.organisation = c.organisation
+                        WHERE c.withdrawn_at IS NULL AND a.initiative = ?
+                        """)
+                .param(initiative)
+                .query(ContactsWithAccount.Reached.class)
+                .list();
+    }
+
+    Contact get(UUID id) {
+        return find(id).orElseThrow(() -> new NotFound("problem.contact-not-found"));
+    }
+
+    Optional<Contact> find(UUID id) {
+        return jdbc.sql(SELECT + " WHERE c.id = ?").param(id).query(ROW).optional();
+    }
+
+    /** Who the person is, also once the consent is withdrawn: for whoever erases it. */
+    Map<String, @Nullable String> values(UUID id) {
+        return jdbc
+                .sql(
+                        "SELECT key, value FROM actor_contact_value v, jsonb_each_text(v.data::jsonb) WHERE contact = ? AND value IS NOT NULL")
+                .param(id)
+                .query((row, n) -> Map.entry(row.getString(1), row.getString(2)))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    Optional<Contact> withAccount(UUID person) {
+        return jdbc.sql(SELECT + " WHERE c.account = ?")
+                .param(person)
+                .query(ROW)
+                .optional();
+    }
+
+    void give(UUID id, UUID account) {
+        jdbc.sql("UPDATE actor_contact SET account = ? WHERE id = ?")
+                .params(account, id)
+                .update();
+    }
+
+    Contact lock(UUID id) {
+        jdbc.sql("SELECT id FROM actor_contact WHERE id = ? FOR UPDATE")
+                .param(id)
+                .query(UUID.class)
+                .optional();
+        return get(id);
+    }
+
+    void withdrawn(UUID id, Instant at) {
+        jdbc.sql("UPDATE actor_contact SET withdrawn_at = ? WHERE id = ?")
+                .params(Timestamp.from(at), id)
+                .update();
+    }
+
+    /** Values and salt are gone; the commitment alone tells nothing. */
+    void erased(UUID id, Instant at) {
+        jdbc.sql("UPDATE actor_contact SET erased_at = ?, withdrawn_at = coalesce(withdrawn_at, ?) WHERE id = ?")
+                .params(Timestamp.from(at), Timestamp.from(at), id)
+                .update();
+        jdbc.sql("DELETE FROM actor_contact_value WHERE contact = ?").param(id).update();
+    }
+}

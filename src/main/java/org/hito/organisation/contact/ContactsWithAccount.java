@@ -1,0 +1,57 @@
+package org.hito.organisation.contact;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.identity.Addressee;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.springframework.stereotype.Component;
+
+/**
+ * People of organisations who can sign in: the contact and the account have the same mail, which only administrators give to an
+ * account.
+ */
+@Component
+public class ContactsWithAccount {
+
+    record Reached(UUID organisation, String mail) {}
+
+    private final ContactTable contacts;
+    private final People people;
+
+    ContactsWithAccount(ContactTable contacts, People people) {
+        this.contacts = contacts;
+        this.people = people;
+    }
+
+    /** Organisations of an initiative that a person speaks for. */
+    public Set<UUID> organisationsOf(UUID person, UUID initiative) {
+        return in(initiative, List.of(person)).getOrDefault(person, Set.of());
+    }
+
+    /** The same of everybody who may sign in. */
+    public Map<UUID, Set<UUID>> in(UUID initiative) {
+        return in(initiative, people.enabled().stream().map(PersonView::id).toList());
+    }
+
+    private Map<UUID, Set<UUID>> in(UUID initiative, Collection<UUID> asked) {
+        List<Reached> reached = contacts.reachedIn(initiative);
+        Map<UUID, Set<UUID>> found = new HashMap<>();
+        if (!reached.isEmpty()) {
+            for (Addressee it : people.addressees(asked).values()) {
+                String mail = it.email().toLowerCase(Locale.ROOT);
+                reached.stream()
+                        .filter(contact -> contact.mail().equals(mail))
+                        .forEach(contact -> found.computeIfAbsent(it.id(), id -> new HashSet<>())
+                                .add(contact.organisation()));
+            }
+        }
+        return found;
+    }
+}

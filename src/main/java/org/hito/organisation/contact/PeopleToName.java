@@ -1,0 +1,59 @@
+package org.hito.organisation.contact;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.identity.People;
+import org.hito.initiative.Team;
+import org.hito.platform.PlainName;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * People whom a form can name: those with an account, and contacts who consented, of organisations that take part in the
+ * initiatives of whoever asks. Only members of a team are told.
+ */
+@Component
+public class PeopleToName {
+
+    private static final int LEAST = 2;
+
+    /** @param organisation of a contact, or null */
+    public record Named(String name, @Nullable String organisation) {
+
+        private boolean has(String[] words) {
+            String plain = " " + PlainName.of(name);
+            return Arrays.stream(words).allMatch(it -> plain.contains(" " + it));
+        }
+    }
+
+    private final People people;
+    private final Team team;
+    private final ContactTable contacts;
+
+    PeopleToName(People people, Team team, ContactTable contacts) {
+        this.people = people;
+        this.team = team;
+        this.contacts = contacts;
+    }
+
+    /** Those whose names have words that begin like each of these. */
+    public List<Named> found(String typed, int most) {
+        String plain = PlainName.of(typed);
+        List<UUID> mine = team.membershipsOf(people.current().id()).stream()
+                .map(Team.Member::initiative)
+                .toList();
+        if (plain.length() < LEAST || mine.isEmpty()) {
+            return List.of();
+        }
+        String[] words = plain.split(" ");
+        return Stream.concat(
+                        people.enabled().stream().map(it -> new Named(it.displayName(), null)),
+                        contacts.namedIn(mine).stream())
+                .filter(it -> it.has(words))
+                .distinct()
+                .limit(most)
+                .toList();
+    }
+}

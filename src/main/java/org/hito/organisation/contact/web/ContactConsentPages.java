@@ -1,0 +1,50 @@
+package org.hito.organisation.contact.web;
+
+import jakarta.servlet.http.HttpServletResponse;
+import org.hito.organisation.contact.ConsentLinks;
+import org.hito.organisation.contact.Contact;
+import org.hito.organisation.register.Organisations;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+
+/** What a contact has agreed to, at the address in its mails. Opening it changes nothing; only the button does. */
+@Controller
+@RequestMapping("/consents/{secret}")
+class ContactConsentPages {
+
+    private final ConsentLinks links;
+    private final Organisations organisations;
+
+    ContactConsentPages(ConsentLinks links, Organisations organisations) {
+        this.links = links;
+        this.organisations = organisations;
+    }
+
+    @GetMapping
+    String read(@PathVariable String secret, HttpServletResponse response, Model model) {
+        Contact contact = links.behind(secret);
+        alone(response);
+        model.addAttribute("contact", contact);
+        model.addAttribute("firm", organisations.name(contact.organisation()));
+        model.addAttribute("secret", secret);
+        return "actor/consent";
+    }
+
+    @PostMapping("/stop")
+    String stop(@PathVariable String secret, HttpServletResponse response) {
+        links.takeBack(secret);
+        alone(response);
+        return "redirect:/consents/{secret}";
+    }
+
+    /** The address is a key: nobody keeps it, nor tells it to the page that one goes to next. */
+    private static void alone(HttpServletResponse response) {
+        response.setHeader("Cache-Control", "no-store");
+        response.setHeader("X-Robots-Tag", "noindex");
+        response.setHeader("Referrer-Policy", "no-referrer");
+    }
+}

@@ -1,0 +1,27 @@
+package org.hito.organisation.contact.web;
+
+import org.hito.organisation.contact.PeopleToName;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** What a field that names a person offers while somebody types. */
+@Controller
+class NamesOfPeople {
+
+    private static final int SHOWN = 8;
+
+    private final PeopleToName people;
+
+    NamesOfPeople(PeopleToName people) {
+        this.people = people;
+    }
+
+    /** @param q beginnings of names */
+    @GetMapping("/contacts/names")
+    String names(@RequestParam(defaultValue = "") String q, Model model) {
+        model.addAttribute("found", people.found(q, SHOWN));
+        return "actor/people";
+    }
+}

@@ -1,0 +1,162 @@
+package org.hito.organisation.enrolment;
+
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.initiative.Initiatives;
+import org.hito.organisation.register.ActorsJoin;
+import org.hito.organisation.register.ChainLink;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.OrganisationCorrected;
+import org.hito.organisation.register.Organisations;
+import org.hito.platform.CurrentActor;
+import org.hito.workflow.engine.Decisions;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * The one door: whatever names a firm as taking part in an initiative, the same table and the same rule on primary identity say
+ * whether it does. Nothing fails over it; who is not admitted stays in the register of the initiative with the reasons.
+ */
+@Component
+public class Admission {
+
+    private final EnrolmentTable enrolments;
+    private final AdmissionTable table;
+    private final EnrolmentTrail trail;
+    private final Organisations organisations;
+    private final Initiatives initiatives;
+    private final Decisions decisions;
+    private final CurrentActor currentActor;
+    private final Clock clock;
+
+    Admission(
+            EnrolmentTable enrolments,
+            AdmissionTable table,
+            EnrolmentTrail trail,
+            Organisations organisations,
+            Initiatives initiatives,
+            Decisions decisions,
+            CurrentActor currentActor,
+            Clock clock) {
+        this.enrolments = enrolments;
+        this.table = table;
+        this.trail = trail;
+        this.organisations = organisations;
+        this.initiatives = initiatives;
+        this.decisions = decisions;
+        this.currentActor = currentActor;
+        this.clock = clock;
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(ActorsJoin event) {
+        Map<UUID, @Nullable ChainLink> links = new HashMap<>();
+        event.actors().forEach(it -> links.put(it.organisation(), it.link()));
+        ask(event.initiative(), links);
+    }
+
+    /** What was missing may be known now, and what was wrong be right. */
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(OrganisationCorrected event) {
+        for (Enrolment it : table.waiting(event.organisation())) {
+            Map<UUID, @Nullable ChainLink> link = new HashMap<>();
+            link.put(it.organisation(), it.chainLink());
+            ask(it.initiative(), link);
+        }
+    }
+
+    private void ask(UUID initiative, Map<UUID, @Nullable ChainLink> links) {
+        Map<UUID, Enrolment> known = enrolments.last(initiative);
+        List<Organisation> firms = organisations.firms(links.keySet()).stream()
+                .filter(it -> asked(known.get(it.id())))
+                .toList();
+        if (!firms.isEmpty()) {
+            judge(initiative, firms, links, known);
+        }
+    }
+
+    /** What people decided about a firm stands until somebody proposes it. */
+    static boolean asked(@Nullable Enrolment known) {
+        return known == null
+                || known.status() == EnrolmentStatus.INCOMPLETE
+                || known.status() == EnrolmentStatus.NOT_ELIGIBLE;
+    }
+
+    private void judge(
+            UUID initiative,
+            Collection<Organisation> firms,
+            Map<UUID, @Nullable ChainLink> links,
+            Map<UUID, Enrolment> known) {
+        Map<UUID, AdmissionTable.Elsewhere> elsewhere =
+                table.elsewhere(initiative, firms.stream().map(Organisation::id).toList());
+        Decisions.Table rules = decisions.latest(Eligibility.DECISION);
+        UUID by = Objects.requireNonNullElseGet(
+                currentActor.get().person(), () -> initiatives.get(initiative).directing());
+        for (Organisation firm : firms) {
+            ChainLink told = links.get(firm.id());
+            ChainLink link = told == null && !firm.chainLinks().isEmpty()
+                    ? firm.chainLinks().get(0)
+                    : told;
+            Decisions.Evaluation evaluation = evaluate(rules, firm, link, elsewhere.get(firm.id()));
+            List<String> reasons = reasons(evaluation, elsewhere.get(firm.id()));
+            Enrolment made = new Enrolment(
+                    UUID.randomUUID(),
+                    initiative,
+                    firm.id(),
+                    firm.name(),
+                    link,
+                    null,
+                    by,
+                    clock.instant(),
+                    status(reasons),
+                    reasons,
+                    evaluation.reference(),
+                    null,
+                    null,
+                    null,
+                    null,
+                    null);
+            Enrolment before = known.get(firm.id());
+            if (before == null
+                    || before.status() != made.status()
+                    || !before.reasons().equals(reasons)) {
+                table.judged(made);
+                trail.judged(made, evaluation);
+            }
+        }
+    }
+
+    static Decisions.Evaluation evaluate(
+            Decisions.Table rules,
+            Organisation firm,
+            @Nullable ChainLink link,
+            AdmissionTable.@Nullable Elsewhere elsewhere) {
+        return rules.evaluate(Eligibility.inputs(firm, link, elsewhere == null ? 0 : elsewhere.initiatives()));
+    }
+
+    static List<String> reasons(Decisions.Evaluation evaluation, AdmissionTable.@Nullable Elsewhere elsewhere) {
+        List<String> reasons = new ArrayList<>(Eligibility.reasons(evaluation));
+        if (elsewhere != null && elsewhere.initiatives() == 1 && !elsewhere.identified()) {
+            reasons.add(Eligibility.NO_IDENTITY);
+        }
+        return reasons;
+    }
+
+    static EnrolmentStatus status(List<String> reasons) {
+        if (reasons.isEmpty()) {
+            return EnrolmentStatus.ENROLLED;
+        }
+        return Eligibility.UNKNOWN.containsAll(reasons) ? EnrolmentStatus.INCOMPLETE : EnrolmentStatus.NOT_ELIGIBLE;
+    }
+}

@@ -1,0 +1,120 @@
+package org.hito.organisation.enrolment;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Rows of enrolments that nobody proposed: a form named the firm. */
+@Component
+class AdmissionTable {
+
+    private final JdbcClient jdbc;
+    private final EnrolmentTable enrolments;
+
+    AdmissionTable(JdbcClient jdbc, EnrolmentTable enrolments) {
+        this.jdbc = jdbc;
+        this.enrolments = enrolments;
+    }
+
+    /** In how many other initiatives each firm takes part or is proposed, and whether it identifies with one. */
+    record Elsewhere(UUID organisation, int initiatives, boolean identified) {}
+
+    Map<UUID, Elsewhere> elsewhere(UUID initiative, Collection<UUID> organisations) {
+        return jdbc
+                .sql(
+                        """
+                        SELECT o.id AS organisation,
+                          (SELECT count(DISTINCT initiative) FROM enrolment WHERE organisation = o.id AND initiative <> :initiative
+                            AND status IN ('REQUESTED', 'ENROLLED', 'TO_DECIDE')) AS initiatives,
+                          EXISTS (SELECT 1 FROM organisation_identity WHERE organisation = o.id) AS identified
+                        FROM organisation o WHERE o.id = ANY (:organisations)
+                        """)
+                .param("initiative", initiative)
+                .param("organisations", organisations.toArray(UUID[]::new))
+                .query(Elsewhere.class)
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Elsewhere::organisation, it -> it));
+    }
+
+    /** What a form made of a firm, in the place of what one made of it before. */
+    void judged(Enrolment it) {
+        jdbc.sql("DELETE FROM enrolment WHERE initiative = ? AND organisation = ? AND NOT proposed"
+                        + " AND status IN ('INCOMPLETE', 'NOT_ELIGIBLE', 'TO_DECIDE')")
+                .params(it.initiative(), it.organisation())
+                .update();
+        enrolments.add(it);
+        jdbc.sql("UPDATE enrolment SET proposed = false, reasons = ?, decision_table = ? WHERE id = ?")
+                .param(it.reasons().toArray(String[]::new))
+                .param(it.decisionTable())
+                .param(it.id())
+                .update();
+    }
+
+    /** What forms made of a firm that does not take part, which a proposal overtakes. */
+    void overtaken(UUID initiative, UUID organisation) {
+        jdbc.sql("DELETE FROM enrolment WHERE initiative = ? AND organisation = ? AND NOT proposed"
+                        + " AND status IN ('INCOMPLETE', 'NOT_ELIGIBLE')")
+                .params(initiative, organisation)
+                .update();
+    }
+
+    /** Those that a form named and that do not take part, as far as the initiative goes on. */
+    List<Enrolment> waiting(UUID organisation) {
+        return jdbc.sql(
+                        EnrolmentTable.SELECT
+                                + " JOIN initiative i ON i.id = e.initiative WHERE e.organisation = ? AND NOT e.proposed"
+                                + " AND e.status IN ('INCOMPLETE', 'NOT_ELIGIBLE') AND i.status <> 'CLOSED' ORDER BY e.requested_at, e.id")
+                .param(organisation)
+                .query(EnrolmentTable.ROW)
+                .list();
+    }
+
+    /** Proposals that the rules ended and nobody has made anew, as far as the initiative goes on. */
+    List<Enrolment> proposedInVain(UUID organisation) {
+        return jdbc.sql(
+                        EnrolmentTable.SELECT
+                                + """
+                                 JOIN initiative i ON i.id = e.initiative WHERE e.organisation = ? AND e.proposed
+                                  AND e.status IN ('INCOMPLETE', 'NOT_ELIGIBLE') AND i.status <> 'CLOSED'
+                                  AND NOT EXISTS (SELECT 1 FROM enrolment n WHERE n.initiative = e.initiative
+                                    AND n.organisation = e.organisation AND n.requested_at > e.requested_at)
+                                ORDER BY e.requested_at, e.id
+                                """)
+                .param(organisation)
+                .query(EnrolmentTable.ROW)
+                .list();
+    }
+
+    /** Where the firm takes part, as far as the initiative goes on. */
+    List<Enrolment> participating(UUID organisation) {
+        return jdbc.sql(EnrolmentTable.SELECT
+                        + " JOIN initiative i ON i.id = e.initiative WHERE e.organisation = ? AND e.status IN ('ENROLLED', 'TO_DECIDE')"
+                        + " AND i.status <> 'CLOSED' ORDER BY e.requested_at, e.id")
+                .param(organisation)
+                .query(EnrolmentTable.ROW)
+                .list();
+    }
+
+    /** What the rules say of one by now. */
+    void reviewed(UUID id, EnrolmentStatus status, List<String> reasons, String decisionTable) {
+        jdbc.sql("UPDATE enrolment SET status = ?, reasons = ?, decision_table = ? WHERE id = ?")
+                .param(status.name())
+                .param(reasons.toArray(String[]::new))
+                .param(decisionTable)
+                .param(id)
+                .update();
+    }
+
+    /** Firms of earlier days that nobody has held against the rules. */
+    List<Enrolment> unchecked() {
+        return jdbc.sql(EnrolmentTable.SELECT
+                        + " WHERE e.status = 'TO_DECIDE' AND e.decision_table IS NULL ORDER BY e.requested_at, e.id")
+                .query(EnrolmentTable.ROW)
+                .list();
+    }
+}

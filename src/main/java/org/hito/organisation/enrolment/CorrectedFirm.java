@@ -1,0 +1,73 @@
+package org.hito.organisation.enrolment;
+
+import java.util.HashSet;
+import java.util.List;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.OrganisationCorrected;
+import org.hito.organisation.register.Organisations;
+import org.hito.workflow.engine.Decisions;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * What the register says of a firm has changed after somebody proposed it: a proposal that the rules ended tells what speaks
+ * against the firm now, if anything, so that it may be made again; one that takes part goes on, and where something new speaks
+ * against it the director decides.
+ */
+@Component
+class CorrectedFirm {
+
+    private final AdmissionTable table;
+    private final EnrolmentTrail trail;
+    private final Organisations organisations;
+    private final Decisions decisions;
+
+    CorrectedFirm(AdmissionTable table, EnrolmentTrail trail, Organisations organisations, Decisions decisions) {
+        this.table = table;
+        this.trail = trail;
+        this.organisations = organisations;
+        this.decisions = decisions;
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(OrganisationCorrected event) {
+        List<Enrolment> ended = table.proposedInVain(event.organisation());
+        List<Enrolment> participating = table.participating(event.organisation());
+        if (ended.isEmpty() && participating.isEmpty()) {
+            return;
+        }
+        Organisation firm = organisations.known(event.organisation());
+        Decisions.Table rules = decisions.latest(Eligibility.DECISION);
+        for (Enrolment it : ended) {
+            Decisions.Evaluation evaluation = evaluate(rules, firm, it);
+            List<String> reasons = Eligibility.reasons(evaluation);
+            if (!reasons.equals(it.reasons())) {
+                // without any reason left it waits for whoever proposes it again
+                EnrolmentStatus status = reasons.isEmpty() ? EnrolmentStatus.INCOMPLETE : Admission.status(reasons);
+                table.reviewed(it.id(), status, reasons, evaluation.reference());
+                trail.checked(it, evaluation, reasons);
+            }
+        }
+        for (Enrolment it : participating) {
+            Decisions.Evaluation evaluation = evaluate(rules, firm, it);
+            List<String> reasons = Eligibility.reasons(evaluation);
+            boolean settled = it.status() == EnrolmentStatus.TO_DECIDE && reasons.isEmpty();
+            if (settled || !new HashSet<>(it.reasons()).containsAll(reasons)) {
+                Enrolment toDecide = it.checked(reasons, evaluation.reference());
+                table.reviewed(it.id(), toDecide.status(), reasons, evaluation.reference());
+                trail.judged(toDecide, evaluation);
+            }
+        }
+    }
+
+    private Decisions.Evaluation evaluate(Decisions.Table rules, Organisation firm, Enrolment it) {
+        return Admission.evaluate(
+                rules,
+                firm,
+                Participation.link(firm, it),
+                table.elsewhere(it.initiative(), List.of(firm.id())).get(firm.id()));
+    }
+}

@@ -1,0 +1,67 @@
+package org.hito.organisation.enrolment;
+
+import java.util.List;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.Organisations;
+import org.hito.platform.Actor;
+import org.hito.platform.CurrentActor;
+import org.hito.workflow.engine.Decisions;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * Firms that took part before forms asked the rules are held against them once. Those that the rules would refuse go on taking
+ * part until the director decides.
+ */
+@Component
+class EarlierFirms {
+
+    private final AdmissionTable table;
+    private final EnrolmentTrail trail;
+    private final Organisations organisations;
+    private final Decisions decisions;
+    private final CurrentActor currentActor;
+    private final TransactionTemplate transaction;
+
+    EarlierFirms(
+            AdmissionTable table,
+            EnrolmentTrail trail,
+            Organisations organisations,
+            Decisions decisions,
+            CurrentActor currentActor,
+            TransactionTemplate transaction) {
+        this.table = table;
+        this.trail = trail;
+        this.organisations = organisations;
+        this.decisions = decisions;
+        this.currentActor = currentActor;
+        this.transaction = transaction;
+    }
+
+    @EventListener
+    void ready(ApplicationReadyEvent event) {
+        check();
+    }
+
+    void check() {
+        List<Enrolment> unchecked = table.unchecked();
+        if (!unchecked.isEmpty()) {
+            Decisions.Table rules = decisions.latest(Eligibility.DECISION);
+            currentActor.as(Actor.PROCESS, () -> {
+                unchecked.forEach(it -> transaction.executeWithoutResult(status -> check(it, rules)));
+                return unchecked;
+            });
+        }
+    }
+
+    private void check(Enrolment it, Decisions.Table rules) {
+        Organisation firm = organisations.known(it.organisation());
+        var elsewhere = table.elsewhere(it.initiative(), List.of(firm.id())).get(firm.id());
+        Decisions.Evaluation evaluation = Admission.evaluate(rules, firm, it.chainLink(), elsewhere);
+        Enrolment checked = it.checked(Admission.reasons(evaluation, elsewhere), evaluation.reference());
+        table.judged(checked);
+        trail.judged(checked, evaluation);
+    }
+}

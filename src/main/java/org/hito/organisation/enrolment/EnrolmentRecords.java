@@ -1,0 +1,231 @@
+package org.hito.organisation.enrolment;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.hito.audit.ErasedWords;
+import org.hito.audit.TrailedRecords;
+import org.hito.audit.record.TrailedRows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Where the trail holds since when firms ask to take part, and why they do or do not. */
+@Component
+class EnrolmentRecords implements TrailedRecords {
+
+    private static final String ENROLMENT = "enrolment";
+    private static final String ASKED = "actor.enrolment-requested";
+    private static final String LINK = "chainLink";
+    private static final List<String> DECIDED = List.of("decidedBy", "decidedAt");
+    private static final List<String> IDENTITY = List.of("primaryInitiative", "fit");
+    private static final String REQUESTED = "requestedAt";
+
+    /** Whether a firm takes part after an entry, or how that ended; nothing while it does not yet. */
+    private static final Map<String, Optional<EnrolmentStatus>> STANDS = Map.ofEntries(
+            Map.entry("actor.enrolment-requested", Optional.empty()),
+            Map.entry("actor.firm-eligible", Optional.empty()),
+            Map.entry("actor.firm-not-eligible", Optional.empty()),
+            Map.entry("actor.firm-incomplete", Optional.empty()),
+            Map.entry("actor.firm-admitted", Optional.of(EnrolmentStatus.ENROLLED)),
+            Map.entry("actor.firm-kept", Optional.of(EnrolmentStatus.ENROLLED)),
+            Map.entry("actor.firm-enrolled", Optional.of(EnrolmentStatus.ENROLLED)),
+            Map.entry("actor.firm-to-decide", Optional.of(EnrolmentStatus.TO_DECIDE)),
+            Map.entry("actor.firm-left", Optional.of(EnrolmentStatus.LEFT)),
+            Map.entry("actor.firm-left-closed", Optional.of(EnrolmentStatus.LEFT)),
+            Map.entry("actor.enrolment-declined", Optional.of(EnrolmentStatus.DECLINED)),
+            Map.entry("actor.enrolment-dropped", Optional.of(EnrolmentStatus.DROPPED)));
+
+    /** Each tells what somebody decided of the firm, or that it went with its initiative. */
+    static final Set<String> ENDED = Set.of(
+            "actor.firm-kept",
+            "actor.firm-enrolled",
+            "actor.firm-left",
+            "actor.firm-left-closed",
+            "actor.enrolment-declined",
+            "actor.enrolment-dropped");
+
+    /** Each tells what the rules said of the firm. */
+    private static final Set<String> JUDGED = Set.of(
+            "actor.firm-eligible",
+            "actor.firm-not-eligible",
+            "actor.firm-admitted",
+            "actor.firm-incomplete",
+            "actor.firm-to-decide");
+
+    private final TrailedRows rows;
+    private final JdbcClient jdbc;
+
+    EnrolmentRecords(TrailedRows rows, JdbcClient jdbc) {
+        this.rows = rows;
+        this.jdbc = jdbc;
+    }
+
+    @Override
+    public List<Kind> kinds() {
+        return List.of(
+                new Kind(
+                                ENROLMENT,
+                                STANDS.keySet(),
+                                List.of(ENROLMENT),
+                                List.of(STATUS),
+                                Match.COPY,
+                                of(
+                                        "CASE WHEN status NOT IN ('REQUESTED', 'INCOMPLETE', 'NOT_ELIGIBLE') THEN status END AS status"),
+                                (event, value) -> STANDS.getOrDefault(event, Optional.empty())
+                                        .map(Enum::name)
+                                        .orElse(null))
+                        .since(STATUS),
+                new Kind(
+                                ENROLMENT,
+                                STANDS.keySet(),
+                                List.of(ENROLMENT),
+                                List.of(FirmsThatStay.FIRM),
+                                Match.LAST,
+                                of(FirmsThatStay.FIRM),
+                                new FirmsThatStay(jdbc))
+                        .since(FirmsThatStay.FIRM)
+                        .alwaysEntered(),
+                new Kind(
+                                ENROLMENT,
+                                Set.of(ASKED),
+                                List.of(ENROLMENT),
+                                List.of(AUTHOR),
+                                Match.COPY,
+                                of("requested_by AS actor"))
+                        .since(AUTHOR),
+                // who named a firm in a form gives no reasons
+                new Kind(
+                                ENROLMENT,
+                                Set.of(ASKED),
+                                List.of(ENROLMENT),
+                                List.of("why"),
+                                Match.COPY,
+                                of("why"),
+                                Reading::unlessErased)
+                        .since("why")
+                        .alwaysEntered(),
+                new Kind(
+                                ENROLMENT,
+                                JUDGED,
+                                List.of(ENROLMENT),
+                                List.of(EnrolmentTrail.BY),
+                                Match.COPY,
+                                of("requested_by AS \"" + EnrolmentTrail.BY + "\"", " WHERE NOT proposed"))
+                        .since(EnrolmentTrail.BY),
+                new Kind(
+                                ENROLMENT,
+                                JUDGED,
+                                List.of(ENROLMENT),
+                                List.of("reasons"),
+                                Match.COPY,
+                                of("to_jsonb(reasons) AS \"reasons:json\""))
+                        .since("reasons"),
+                new Kind(
+                                ENROLMENT,
+                                ENDED,
+                                List.of(ENROLMENT),
+                                DECIDED,
+                                Match.COPY,
+                                of("decided_by AS \"decidedBy\", decided_at AS \"decidedAt\""))
+                        .since(DECIDED.toArray(String[]::new)),
+                // where none is known the rules are asked with one of the register, which is not kept
+                links(" WHERE chain_link IS NOT NULL", new Links()),
+                links(" WHERE chain_link IS NULL", (event, link) -> link == null ? null : known(link)),
+                new Kind(
+                                ENROLMENT,
+                                Set.of("actor.identity-declared"),
+                                List.of(ENROLMENT),
+                                IDENTITY,
+                                Match.COPY,
+                                of("primary_initiative AS \"primaryInitiative\", fit"),
+                                new Identities())
+                        .since(IDENTITY.toArray(String[]::new))
+                        .alwaysEntered(),
+                new Kind(
+                                ENROLMENT,
+                                Set.of(
+                                        "actor.enrolment-requested",
+                                        "actor.firm-admitted",
+                                        "actor.firm-incomplete",
+                                        "actor.firm-to-decide",
+                                        "actor.firm-not-eligible"),
+                                List.of(ENROLMENT),
+                                List.of(REQUESTED),
+                                Match.COPY,
+                                of("requested_at AS \"requestedAt\""))
+                        .since(REQUESTED),
+                new Kind(
+                                ENROLMENT,
+                                ENDED,
+                                List.of(ENROLMENT),
+                                List.of("grounds"),
+                                Match.COPY,
+                                of("grounds"),
+                                (event, grounds) -> ErasedWords.areMarkedIn(grounds) ? UNTOLD : grounds)
+                        .since("grounds")
+                        .alwaysEntered());
+    }
+
+    private Kind links(String which, Reading reading) {
+        return new Kind(
+                        ENROLMENT,
+                        STANDS.keySet(),
+                        List.of(ENROLMENT),
+                        List.of(LINK),
+                        Match.COPY,
+                        of("chain_link AS \"" + LINK + "\"", which),
+                        reading)
+                .since(LINK);
+    }
+
+    private static @Nullable Object known(Object link) {
+        return link.equals("null") || link.equals("") ? null : link;
+    }
+
+    /** Earlier versions entered it only among what the rules were asked with. */
+    private static final class Links implements Reading {
+
+        private static final String INPUTS = "inputs";
+
+        @Override
+        public @Nullable Object of(String event, @Nullable Object told) {
+            if (told instanceof Map<?, ?> inputs) {
+                Object link = inputs.get(LINK);
+                return link == null ? UNTOLD : known(link);
+            }
+            return told == null ? null : known(told);
+        }
+
+        @Override
+        public String called(String field, String event, Map<String, @Nullable Object> data) {
+            return data.containsKey(field) ? field : INPUTS;
+        }
+    }
+
+    /** Two firms that are one declare theirs without an enrolment that keeps it. */
+    private static final class Identities implements Reading {
+
+        @Override
+        public @Nullable Object of(String event, @Nullable Object told) {
+            return Reading.unlessErased(event, told);
+        }
+
+        @Override
+        public String called(String field, String event, Map<String, @Nullable Object> data) {
+            return data.get("fit") == null ? "" : field;
+        }
+    }
+
+    private Rows of(String value) {
+        return of(value, "");
+    }
+
+    private Rows of(String value, String which) {
+        return rows.of(
+                "/initiatives/{id}/enrolments",
+                "initiative",
+                "SELECT id AS enrolment, initiative, " + value + " FROM enrolment" + which);
+    }
+}

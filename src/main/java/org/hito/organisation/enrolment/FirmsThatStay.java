@@ -1,0 +1,68 @@
+package org.hito.organisation.enrolment;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.hito.audit.TrailedRecords;
+import org.hito.audit.TrailedRecords.Reading;
+import org.hito.organisation.register.Survivors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/**
+ * Whose an enrolment is that people or the rules have decided: it stays, whatever becomes of the firm. One that the rules did not let in gives way to
+ * the next answer, and one of a firm that was named by mistake goes with it.
+ */
+final class FirmsThatStay implements Reading {
+
+    static final String FIRM = "organisation";
+
+    private static final String ADMITTED = "actor.firm-admitted";
+
+    private final JdbcClient jdbc;
+    private final Survivors survivors;
+    private final Map<String, Set<String>> leftOut = new HashMap<>();
+
+    FirmsThatStay(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+        this.survivors = new Survivors(jdbc);
+    }
+
+    @Override
+    public @Nullable Object of(String event, @Nullable Object firm) {
+        return firm != null && (event.equals(ADMITTED) || EnrolmentRecords.ENDED.contains(event))
+                ? survivors.of(event, firm)
+                : TrailedRecords.UNTOLD;
+    }
+
+    /** Nothing is told of those that went with their firm. */
+    @Override
+    public String called(String stream, String field, String event, Map<String, @Nullable Object> data) {
+        return leftOut.computeIfAbsent(stream, this::leftOut).contains(String.valueOf(data.get("enrolment")))
+                ? ""
+                : field;
+    }
+
+    private Set<String> leftOut(String stream) {
+        Set<String> gone = new HashSet<>();
+        jdbc.sql(
+                        """
+                        SELECT audit_readable(w.data) ->> 'enrolment' AS enrolment, audit_readable(w.data) ->> 'organisation' AS firm,
+                          audit_readable(v.data) ->> 'organisation' AS gone
+                        FROM audit_entry l JOIN audit_value v USING (stream, seq)
+                          JOIN audit_entry e ON e.stream = l.stream AND e.seq < l.seq AND (e.event LIKE 'actor.firm-%' OR e.event LIKE 'actor.enrolment-%')
+                          JOIN audit_value w ON w.stream = e.stream AND w.seq = e.seq
+                        WHERE l.stream = ? AND l.event = 'actor.left-out'
+                        """)
+                .param(stream)
+                .query(row -> {
+                    if (Objects.equals(
+                            survivors.of("", row.getString("firm")), survivors.of("", row.getString("gone")))) {
+                        gone.add(String.valueOf(row.getString("enrolment")));
+                    }
+                });
+        return gone;
+    }
+}

@@ -1,0 +1,124 @@
+package org.hito.organisation.enrolment;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.hito.form.FormOption;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ChainLink;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.Organisations;
+import org.hito.organisation.register.RegisteredActor;
+import org.hito.platform.Ids;
+import org.hito.workflow.engine.Decisions;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Whatever an initiative has for firms that take part in it asks here: free services, networks, anchor firms, the way abroad. What
+ * is not known yet keeps a firm out as well as what speaks against it. One that nobody has named is held against the same rules:
+ * a free service goes to it if they would admit it, and makes it no participant.
+ */
+@Component
+public class Participation {
+
+    private final ActorRegister register;
+    private final EnrolmentTable enrolments;
+    private final AdmissionTable table;
+    private final Organisations organisations;
+    private final Decisions decisions;
+
+    Participation(
+            ActorRegister register,
+            EnrolmentTable enrolments,
+            AdmissionTable table,
+            Organisations organisations,
+            Decisions decisions) {
+        this.register = register;
+        this.enrolments = enrolments;
+        this.table = table;
+        this.organisations = organisations;
+        this.decisions = decisions;
+    }
+
+    /** Firms that take part in the initiative, by name. */
+    public List<RegisteredActor> firms(UUID initiative) {
+        return register.of(initiative).stream()
+                .filter(it -> it.actor().kind() == ActorKind.FIRM && it.takesPart())
+                .toList();
+    }
+
+    /** The same to choose from in a form. */
+    public List<FormOption> options(UUID initiative) {
+        return firms(initiative).stream()
+                .map(it ->
+                        new FormOption(it.organisation().toString(), it.actor().name()))
+                .distinct()
+                .toList();
+    }
+
+    /** Those of the firms that the rules do not admit, or not yet. */
+    public Set<UUID> outside(UUID initiative, Collection<UUID> firms) {
+        Map<UUID, Enrolment> known = enrolments.last(initiative);
+        Rules rules = rules(initiative, firms);
+        Set<UUID> outside = new HashSet<>(firms);
+        organisations.known(firms).stream()
+                .filter(it -> against(rules, it, known.get(it.id())).isEmpty())
+                .forEach(it -> outside.remove(it.id()));
+        return outside;
+    }
+
+    /** Each is read once a firm needs it, and then for all. */
+    private record Rules(Supplier<Decisions.Table> table, Supplier<Map<UUID, AdmissionTable.Elsewhere>> elsewhere) {}
+
+    private Rules rules(UUID initiative, Collection<UUID> firms) {
+        return new Rules(
+                SingletonSupplier.of(() -> decisions.latest(Eligibility.DECISION)),
+                SingletonSupplier.of(() -> table.elsewhere(initiative, List.copyOf(firms))));
+    }
+
+    /** @throws NotAdmitted with what speaks against the firm, or would complete it */
+    public void mustTakePart(UUID initiative, UUID firm) {
+        Organisation named = organisations.known(firm);
+        against(
+                        rules(initiative, List.of(firm)),
+                        named,
+                        enrolments.last(initiative).get(firm))
+                .ifPresent(reasons -> {
+                    throw new NotAdmitted(named.name(), reasons);
+                });
+    }
+
+    /** @param named as a form has them; what is no firm is for the form to refuse */
+    public void mustTakePart(UUID initiative, Stream<String> named) {
+        Set<UUID> ids = new HashSet<>();
+        named.map(Ids::find).flatMap(Optional::stream).forEach(ids::add);
+        organisations.firms(ids).forEach(it -> mustTakePart(initiative, it.id()));
+    }
+
+    /** Codes of the rules, of which there may be none where the director declined; nothing if they admit the firm. */
+    private Optional<List<String>> against(Rules rules, Organisation firm, @Nullable Enrolment last) {
+        if (last != null && !Admission.asked(last)) {
+            return last.living() ? Optional.empty() : Optional.of(last.reasons());
+        }
+        AdmissionTable.Elsewhere elsewhere = rules.elsewhere().get().get(firm.id());
+        List<String> reasons = Admission.reasons(
+                Admission.evaluate(rules.table().get(), firm, link(firm, last), elsewhere), elsewhere);
+        return reasons.isEmpty() ? Optional.empty() : Optional.of(reasons);
+    }
+
+    static @Nullable ChainLink link(Organisation firm, @Nullable Enrolment last) {
+        ChainLink told = last == null ? null : last.chainLink();
+        return told != null || firm.chainLinks().isEmpty()
+                ? told
+                : firm.chainLinks().get(0);
+    }
+}

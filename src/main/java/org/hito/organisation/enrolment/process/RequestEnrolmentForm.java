@@ -1,0 +1,7 @@
+package org.hito.organisation.enrolment.process;
+
+import org.hito.organisation.register.ChainLink;
+import org.jspecify.annotations.Nullable;
+
+/** A firm as it is proposed. */
+public record RequestEnrolmentForm(String taxId, ChainLink chainLink, @Nullable String why) {}

@@ -1,0 +1,68 @@
+package org.hito.organisation.funding;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.Cursor;
+import org.hito.platform.NotFound;
+import org.hito.platform.PageOf;
+import org.hito.platform.past.Past;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** The contributions that the acting person sees, those to projects included that are seen, the newest first, filtered and paged by key. */
+@Component
+public class ContributionList {
+
+    /** What is asked for; nulls leave a side open. Withdrawn ones are told only where they are asked for. */
+    public record Filter(
+            @Nullable UUID initiative,
+            @Nullable UUID project,
+            @Nullable UUID organisation,
+            @Nullable ContributionSource source,
+            @Nullable ContributionStatus status) {}
+
+    static final String NOT_FOUND = "problem.contribution-not-found";
+
+    private final ContributionTable table;
+    private final TeamAccess access;
+    private final ProjectsFunded projects;
+    private final Past past;
+
+    ContributionList(ContributionTable table, TeamAccess access, ProjectsFunded projects, Past past) {
+        this.table = table;
+        this.access = access;
+        this.projects = projects;
+        this.past = past;
+    }
+
+    /** The contribution, if the acting person sees its initiative, and its project if it has one. */
+    public Contribution seen(UUID id) {
+        return past.there("contribution", id, () -> known(id));
+    }
+
+    private Contribution known(UUID id) {
+        Contribution contribution = table.find(id).orElseThrow(() -> new NotFound(NOT_FOUND));
+        access.mustSee(contribution.initiative(), NOT_FOUND);
+        if (!projects.sees(contribution)) {
+            throw new NotFound(NOT_FOUND);
+        }
+        return contribution;
+    }
+
+    public PageOf<Contribution> page(Filter filter, @Nullable String after, int limit) {
+        Cursor cursor = Cursor.parse(after, 2);
+        List<Contribution> rows = table.page(
+                new ContributionTable.Filter(
+                        filter.initiative(),
+                        projects.seen(table.projects(filter.initiative(), filter.organisation())),
+                        filter.project(),
+                        filter.organisation(),
+                        filter.source(),
+                        filter.status()),
+                cursor == null ? null : cursor.instant(0),
+                cursor == null ? null : cursor.id(1),
+                limit + 1);
+        return PageOf.cut(rows, limit, it -> Cursor.of(it.promisedAt(), it.id()));
+    }
+}

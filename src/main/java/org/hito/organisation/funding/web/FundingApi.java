@@ -1,0 +1,59 @@
+package org.hito.organisation.funding.web;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.organisation.funding.Coverage;
+import org.hito.organisation.funding.Funding;
+import org.hito.organisation.funding.FundingOfInitiative;
+import org.hito.organisation.funding.ResourcePlan;
+import org.hito.organisation.funding.ServiceIncome;
+import org.hito.platform.Ids;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+
+/** What an initiative has to run and last, by API. */
+@RestController
+class FundingApi {
+
+    private final FundingOfInitiative funding;
+    private final InitiativeAccess access;
+    private final ContributionViews views;
+    private final ServiceIncome services;
+
+    FundingApi(FundingOfInitiative funding, InitiativeAccess access, ContributionViews views, ServiceIncome services) {
+        this.funding = funding;
+        this.access = access;
+        this.views = views;
+        this.services = services;
+    }
+
+    /**
+     * @param plan what phase III asked for, or null
+     * @param coverage in the currency of the plan, contributions to projects left out; null without a plan
+     * @param sources promised, received and spent by currency and source, projects included
+     * @param services what firms were to pay for services and paid, by currency; no part of the sums beside it
+     */
+    record FundingJson(
+            @Nullable ResourcePlan plan,
+            @Nullable Coverage coverage,
+            List<Funding.BySource> sources,
+            List<ContributionJson> contributions,
+            List<ContributionJson> late,
+            List<ServiceIncome.Earned> services) {}
+
+    @GetMapping("/api/initiatives/{id}/funding")
+    FundingJson funding(@PathVariable String id) {
+        UUID initiative = access.visible(Ids.ofInitiative(id)).id();
+        Funding it = funding.of(initiative);
+        return new FundingJson(
+                it.plan(),
+                it.coverage(),
+                it.sources(),
+                views.all(it.contributions()),
+                views.all(it.late()),
+                services.of(initiative));
+    }
+}

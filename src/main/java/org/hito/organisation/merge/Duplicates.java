@@ -1,0 +1,100 @@
+package org.hito.organisation.merge;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.organisation.register.Organisations;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Pairs of organisations that may be one. */
+@Component
+public class Duplicates {
+
+    private static final int PAIRS = 100;
+    private static final int AT_ONCE = 100;
+
+    private final JdbcClient jdbc;
+    private final Organisations organisations;
+
+    Duplicates(JdbcClient jdbc, Organisations organisations) {
+        this.jdbc = jdbc;
+        this.organisations = organisations;
+    }
+
+    /**
+     * @param one that is proposed to be kept: the one with a tax id or, where both have one or neither, with more records
+     * @param likeness of the names, from 0 to 1
+     */
+    public record Pair(UUID one, String oneName, UUID other, String otherName, double likeness) {}
+
+    /** @param waiting how many of all organisations are still to be compared */
+    public record Progress(long waiting, long all) {
+
+        public int percent() {
+            return (int) (100 * (all - waiting) / Math.max(1, all));
+        }
+    }
+
+    /** Compares some of those that wait, as many as a reader may wait for. */
+    @Transactional
+    public Progress compareSome() {
+        organisations.mustBeKept();
+        compare();
+        return jdbc.sql(
+                        """
+                        SELECT waiting, CASE WHEN waiting = 0 THEN 0 ELSE (SELECT count(*) FROM organisation) END AS "all"
+                        FROM (SELECT count(DISTINCT organisation) AS waiting FROM organisation_uncompared) AS left_over
+                        """)
+                .query(Progress.class)
+                .single();
+    }
+
+    /** The likest first, the first hundred of all there are. */
+    public List<Pair> all() {
+        organisations.mustBeKept();
+        int compared;
+        do {
+            compared = compare();
+        } while (compared == AT_ONCE);
+        return pairs();
+    }
+
+    private int compare() {
+        return jdbc.sql("SELECT organisations_compare(?)")
+                .param(AT_ONCE)
+                .query(Integer.class)
+                .single();
+    }
+
+    /**
+     * Names that are equal but for the legal form, and for those without a tax id names that are nearly equal; the likest
+     * first, the first hundred of those that are compared.
+     */
+    public List<Pair> pairs() {
+        organisations.mustBeKept();
+        return jdbc.sql(
+                        """
+                        WITH likest AS (
+                          SELECT one, other, round(likeness::numeric, 2)::float8 AS likeness
+                          FROM organisation_alike ORDER BY organisation_alike.likeness DESC, one, other LIMIT :pairs
+                        ), weighed AS (
+                          SELECT id, name, (tax_id IS NOT NULL)::int AS known,
+                            (SELECT count(*) FROM actor a WHERE a.organisation = o.id)
+                            + (SELECT count(*) FROM contribution c WHERE c.organisation = o.id)
+                            + (SELECT count(*) FROM service_delivery d WHERE d.organisation = o.id)
+                            + (SELECT count(*) FROM enrolment e WHERE e.organisation = o.id) AS records
+                          FROM organisation o WHERE id IN (SELECT one FROM likest UNION SELECT other FROM likest)
+                        )
+                        SELECT CASE WHEN swap THEN other ELSE one END AS one, CASE WHEN swap THEN other_name ELSE one_name END AS one_name,
+                          CASE WHEN swap THEN one ELSE other END AS other, CASE WHEN swap THEN one_name ELSE other_name END AS other_name,
+                          likeness
+                        FROM (SELECT l.*, a.name AS one_name, b.name AS other_name, (b.known, b.records) > (a.known, a.records) AS swap
+                          FROM likest l JOIN weighed a ON a.id = l.one JOIN weighed b ON b.id = l.other) AS ordered
+                        ORDER BY likeness DESC, one_name COLLATE "es-x-icu", one, other
+                        """)
+                .param("pairs", PAIRS)
+                .query(Pair.class)
+                .list();
+    }
+}

@@ -1,0 +1,55 @@
+package org.hito.organisation.merge;
+
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** What keeps an organisation among the actors of an initiative when no form names it. */
+@Component
+class KeptActors {
+
+    private final JdbcClient jdbc;
+
+    KeptActors(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** A commitment, money, a service that it was given or is to be given, or somebody who proposed it. */
+    boolean in(UUID initiative, UUID organisation) {
+        return jdbc.sql(
+                        """
+                        SELECT EXISTS (SELECT 1 FROM actor_commitment c JOIN actor a ON a.id = c.actor
+                            WHERE a.initiative = :initiative AND a.organisation = :organisation AND NOT c.dropped)
+                          OR EXISTS (SELECT 1 FROM contribution WHERE initiative = :initiative AND organisation = :organisation)
+                          OR EXISTS (SELECT 1 FROM service_delivery d JOIN cluster_service s ON s.id = d.service
+                            WHERE s.initiative = :initiative AND d.organisation = :organisation)
+                          OR EXISTS (SELECT 1 FROM service_override v JOIN cluster_service s ON s.id = v.service
+                            WHERE s.initiative = :initiative AND v.organisation = :organisation)
+                          OR EXISTS (SELECT 1 FROM enrolment WHERE initiative = :initiative AND organisation = :organisation AND proposed)
+                        """)
+                .param("initiative", initiative)
+                .param("organisation", organisation)
+                .query(Boolean.class)
+                .single();
+    }
+
+    /** Takes it off the actors; what the rules said of it goes too, so that they are asked again if it is named again. Dropped commitments stay on record. */
+    boolean leave(UUID initiative, UUID organisation) {
+        for (String rest : new String[] {
+            "DELETE FROM enrolment WHERE initiative = :initiative AND organisation = :organisation",
+            "DELETE FROM organisation_identity WHERE initiative = :initiative AND organisation = :organisation",
+            """
+            UPDATE actor_commitment SET actor = NULL WHERE actor IN (SELECT id FROM actor WHERE initiative = :initiative AND organisation = :organisation)
+            """
+        }) {
+            jdbc.sql(rest)
+                    .param("initiative", initiative)
+                    .param("organisation", organisation)
+                    .update();
+        }
+        return jdbc.sql("DELETE FROM actor WHERE initiative = ? AND organisation = ?")
+                        .params(initiative, organisation)
+                        .update()
+                > 0;
+    }
+}

@@ -1,0 +1,97 @@
+package org.hito.organisation.merge;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.audit.Stream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.FormerNames;
+import org.hito.organisation.register.Organisations;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * An organisation that a form named wrongly. Where the register knows it by that form alone, it gets its right name, and all that it
+ * committed to and gave stays with it; otherwise another one was meant, and it leaves the initiative if nothing else keeps it there.
+ */
+@Component
+public class NamedWrongly {
+
+    /**
+     * A name that a form no longer gives.
+     *
+     * @param now what stands in its place, or null
+     * @param first whether no other form named it earlier
+     * @param elsewhere whether another form goes on naming it
+     */
+    public record Name(String was, @Nullable String now, boolean first, boolean elsewhere) {}
+
+    private final ActorRegister register;
+    private final Organisations organisations;
+    private final FormerNames formerNames;
+    private final MergeActors merge;
+    private final KeptActors kept;
+    private final Trail trail;
+
+    NamedWrongly(
+            ActorRegister register,
+            Organisations organisations,
+            FormerNames formerNames,
+            MergeActors merge,
+            KeptActors kept,
+            Trail trail) {
+        this.register = register;
+        this.organisations = organisations;
+        this.formerNames = formerNames;
+        this.merge = merge;
+        this.kept = kept;
+        this.trail = trail;
+    }
+
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void correct(UUID initiative, Name name, String grounds) {
+        Optional<UUID> known = register.meant(initiative, name.was());
+        if (known.isEmpty()) {
+            return;
+        }
+        UUID wrong = known.get();
+        Optional<UUID> right = name.now() == null ? Optional.empty() : register.meant(initiative, name.now());
+        boolean own = name.first() && formerNames.only(initiative, wrong);
+        if (own && name.now() != null && right.map(wrong::equals).orElse(true)) {
+            organisations.rename(wrong, name.now());
+        } else if (right.filter(wrong::equals).isEmpty()) {
+            boolean stays = name.elsewhere() || kept.in(initiative, wrong);
+            if (stays && own && right.isPresent()) {
+                merge.execute(right.get(), wrong, Set.of(), null, grounds);
+            } else if (!stays) {
+                leave(initiative, wrong, grounds);
+            }
+        }
+    }
+
+    /** The organisation of the register that would take the place of the one that was named, with all that this one gave and got. */
+    public Optional<String> joins(UUID initiative, Name name) {
+        Optional<UUID> wrong = register.meant(initiative, name.was());
+        Optional<UUID> right = name.now() == null ? Optional.empty() : register.meant(initiative, name.now());
+        return right.filter(it -> wrong.filter(was -> !was.equals(it)
+                                && name.first()
+                                && formerNames.only(initiative, was)
+                                && (name.elsewhere() || kept.in(initiative, was)))
+                        .isPresent())
+                .map(organisations::name);
+    }
+
+    private void leave(UUID initiative, UUID organisation, String grounds) {
+        String name = organisations.name(organisation);
+        if (kept.leave(initiative, organisation)) {
+            trail.record(TrailEntry.of(Stream.initiative(initiative), "actor.left-out")
+                    .with("organisation", organisation.toString())
+                    .with("name", name)
+                    .with("grounds", grounds));
+        }
+    }
+}

@@ -1,0 +1,291 @@
+package org.hito.organisation.register;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.audit.Stream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * The actors of an initiative, each the part of an organisation in it. What a form tells is merged by name, and every change is
+ * on record.
+ */
+@Component
+public class ActorRegister {
+
+    /** Nobody has said whether it is a firm, and so no rule was asked. */
+    private static final String KIND_UNKNOWN = "KIND_UNKNOWN";
+
+    private final ActorStore store;
+    private final Organisations organisations;
+    private final FormerNames formerNames;
+    private final Trail trail;
+    private final ApplicationEventPublisher events;
+
+    ActorRegister(
+            ActorStore store,
+            Organisations organisations,
+            FormerNames formerNames,
+            Trail trail,
+            ApplicationEventPublisher events) {
+        this.store = store;
+        this.organisations = organisations;
+        this.formerNames = formerNames;
+        this.trail = trail;
+        this.events = events;
+    }
+
+    /** Registers organisations that are to take part, or tells more about those that are there. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void tell(UUID initiative, Collection<ActorFacts> facts) {
+        Known known = locked(initiative);
+        join(
+                initiative,
+                known,
+                facts.stream().map(told -> merge(initiative, known, told)).toList());
+    }
+
+    /** The same of organisations that give something and take no part by that. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void contributors(UUID initiative, Collection<ActorFacts> facts) {
+        Known known = locked(initiative);
+        facts.forEach(told -> merge(initiative, known, told));
+    }
+
+    private void join(UUID initiative, Known known, Collection<ClusterActor> actors) {
+        if (actors.isEmpty()) {
+            return;
+        }
+        store.joined(actors.stream().map(ClusterActor::id).toList());
+        events.publishEvent(new ActorsJoin(
+                initiative,
+                actors.stream()
+                        .map(it -> new ActorsJoin.Named(
+                                Objects.requireNonNull(known.organisations.get(it.id())), it.chainLink()))
+                        .distinct()
+                        .toList()));
+    }
+
+    /** The commitments as they stand now; those that are no longer named are dropped. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void commitments(UUID initiative, Collection<Commitment> commitments) {
+        Known known = locked(initiative);
+        Map<Commitment, UUID> before = store.commitments(initiative);
+        List<ClusterActor> joining = new ArrayList<>();
+        for (Commitment told : commitments) {
+            ClusterActor actor = merge(initiative, known, ActorFacts.named(told.actor(), null));
+            Commitment commitment = told.by(actor.name());
+            if (told.kind() != CommitmentKind.MONEY) {
+                joining.add(actor);
+            }
+            if (before.remove(commitment) == null) {
+                UUID id = store.add(initiative, actor.id(), commitment);
+                trail.record(entry(initiative, "actor.commitment-recorded", commitment.actor())
+                        .with("commitment", id.toString())
+                        .with("organisation", Objects.toString(known.organisations.get(actor.id()), null))
+                        .with("kind", commitment.kind().name())
+                        .with("description", commitment.description())
+                        .with("hours", commitment.hoursPerMonth())
+                        .with("amount", commitment.amount())
+                        .with("currency", commitment.currency())
+                        .with("signatory", commitment.signatory())
+                        .with("until", Objects.toString(commitment.until(), null)));
+            }
+        }
+        before.forEach((gone, id) -> {
+            store.dropCommitment(id);
+            trail.record(entry(initiative, "actor.commitment-dropped", gone.actor())
+                    .with("kind", gone.kind().name())
+                    .with("description", gone.description()));
+        });
+        join(initiative, known, joining);
+    }
+
+    /**
+     * An organisation as it takes part in an initiative.
+     *
+     * @param organisation its id in the register of the community
+     */
+    public record Part(UUID organisation, @Nullable ActorKind kind) {}
+
+    /** The actors that a form names, by that name; those that are not there yet are registered. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public Map<String, Part> parts(UUID initiative, Collection<String> names) {
+        if (names.isEmpty()) {
+            return Map.of();
+        }
+        Known known = locked(initiative);
+        Map<String, ClusterActor> named = new HashMap<>();
+        names.forEach(name -> named.computeIfAbsent(name, it -> merge(initiative, known, ActorFacts.named(it, null))));
+        Map<UUID, UUID> ids = store.organisations(initiative);
+        Map<String, Part> parts = new HashMap<>();
+        named.forEach(
+                (name, actor) -> parts.put(name, new Part(Objects.requireNonNull(ids.get(actor.id())), actor.kind())));
+        return parts;
+    }
+
+    /** The organisation that a name means in an initiative, by today's name or an earlier one; nobody is registered by asking. */
+    public Optional<UUID> meant(UUID initiative, String name) {
+        Known known = known(initiative);
+        String called = organisations.withTaxId(name).orElse(name);
+        return known.named(called).map(it -> known.organisations.get(it.id())).or(() -> organisations.meant(called));
+    }
+
+    /** A firm of the community takes part with this place in the chain. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void enrol(UUID initiative, Organisation firm, ChainLink link) {
+        Known known = locked(initiative);
+        UUID there = store.organisations(initiative).entrySet().stream()
+                .filter(it -> it.getValue().equals(firm.id()))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(null);
+        ActorFacts facts = new ActorFacts(
+                firm.name(), firm.kind(), link, firm.size(), firm.anchor(), firm.municipality(), null, null, null);
+        ClusterActor before = known.actors.values().stream()
+                .filter(it -> it.id().equals(there))
+                .findFirst()
+                .orElse(null);
+        if (before == null) {
+            String key = ClusterActor.normalised(firm.name());
+            ClusterActor added = ClusterActor.first(UUID.randomUUID(), facts);
+            store.insert(initiative, firm.id(), known.actors.containsKey(key) ? key + " " + firm.taxId() : key, added);
+            identified(initiative, firm.id(), added);
+            store.joined(List.of(added.id()));
+        } else {
+            changed(initiative, before, before.with(facts));
+            store.joined(List.of(before.id()));
+        }
+    }
+
+    /** All actors of an initiative, by name. */
+    public List<RegisteredActor> of(UUID initiative) {
+        var commitments = store.commitments(initiative).keySet();
+        Map<UUID, ActorStore.Part> parts = store.parts(initiative);
+        return store.actors(initiative).stream()
+                .map(actor -> {
+                    ActorStore.Part part = Objects.requireNonNull(parts.get(actor.id()));
+                    return new RegisteredActor(
+                            actor,
+                            part.organisation(),
+                            commitments.stream()
+                                    .filter(it -> it.actor().equals(actor.name()))
+                                    .toList(),
+                            part.standing(),
+                            actor.kind() == null && part.standing() == Standing.TO_COMPLETE
+                                    ? List.of(KIND_UNKNOWN)
+                                    : part.reasons());
+                })
+                .toList();
+    }
+
+    private Known locked(UUID initiative) {
+        store.lock(initiative);
+        return known(initiative);
+    }
+
+    private Known known(UUID initiative) {
+        Known known = new Known(initiative);
+        store.actors(initiative).forEach(it -> known.actors.put(ClusterActor.normalised(it.name()), it));
+        known.organisations.putAll(store.organisations(initiative));
+        known.former.putAll(formerNames.actors(initiative));
+        return known;
+    }
+
+    /** The actors that a form finds, and the register of organisations, which is locked once a form and only if it is changed. */
+    private final class Known {
+
+        private final Map<String, ClusterActor> actors = new HashMap<>();
+        private final Map<UUID, UUID> organisations = new HashMap<>();
+        private final Map<String, UUID> former = new HashMap<>();
+        private final UUID initiative;
+        private boolean locked;
+
+        Known(UUID initiative) {
+            this.initiative = initiative;
+        }
+
+        /** By an earlier name only where nobody has that name today. */
+        Optional<ClusterActor> named(String name) {
+            String key = ClusterActor.normalised(name);
+            ClusterActor there = actors.get(key);
+            if (there != null || !former.containsKey(key)) {
+                return Optional.ofNullable(there);
+            }
+            UUID actor = former.get(key);
+            return ActorRegister.this.organisations.meant(name).isPresent()
+                    ? Optional.empty()
+                    : actors.values().stream()
+                            .filter(it -> it.id().equals(actor))
+                            .findFirst();
+        }
+
+        UUID organisation(ActorFacts facts) {
+            if (!locked) {
+                ActorRegister.this.organisations.lock();
+                locked = true;
+            }
+            return ActorRegister.this.organisations.named(facts, initiative);
+        }
+
+        /** The actor under which the organisation is there, by another name: it was merged. */
+        Optional<ClusterActor> of(UUID organisation) {
+            return actors.values().stream()
+                    .filter(it -> organisation.equals(organisations.get(it.id())))
+                    .findFirst();
+        }
+    }
+
+    private ClusterActor merge(UUID initiative, Known known, ActorFacts told) {
+        ActorFacts typed = organisations.withTaxId(told.name()).map(told::under).orElse(told);
+        ClusterActor there = known.named(typed.name()).orElse(null);
+        UUID organisation = there == null ? known.organisation(typed) : null;
+        // it is called as the register calls it, however it was typed
+        ActorFacts facts = organisation == null ? typed : typed.under(organisations.name(organisation));
+        String key = ClusterActor.normalised(facts.name());
+        ClusterActor before =
+                organisation == null ? there : known.of(organisation).orElse(null);
+        ClusterActor after = before == null ? ClusterActor.first(UUID.randomUUID(), facts) : before.with(facts);
+        known.actors.put(key, after);
+        if (before == null) {
+            UUID registered = Objects.requireNonNull(organisation);
+            store.insert(initiative, registered, key, after);
+            known.organisations.put(after.id(), registered);
+            identified(initiative, registered, after);
+        } else if (changed(initiative, before, after) && organisation == null) {
+            known.organisation(facts.under(after.name()));
+        }
+        return after;
+    }
+
+    private boolean changed(UUID initiative, ClusterActor before, ClusterActor after) {
+        if (before.equals(after)) {
+            return false;
+        }
+        store.update(after);
+        trail.record(entry(initiative, "actor.changed", after.name())
+                .changed("facts", ActorStore.told(before), ActorStore.told(after)));
+        return true;
+    }
+
+    private void identified(UUID initiative, UUID organisation, ClusterActor added) {
+        trail.record(entry(initiative, "actor.identified", added.name())
+                .with("organisation", organisation.toString())
+                .with("facts", ActorStore.told(added)));
+    }
+
+    private static TrailEntry entry(UUID initiative, String event, String name) {
+        return TrailEntry.of(Stream.initiative(initiative), event).with("name", name);
+    }
+}

@@ -1,0 +1,35 @@
+package org.hito.organisation.register;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.identity.FirmNames;
+import org.hito.platform.TaxId;
+import org.springframework.stereotype.Component;
+
+/** Organisations by tax id or name, for whoever gives them an account. */
+@Component
+class FirmsForAccounts implements FirmNames {
+
+    private final OrganisationTable table;
+
+    FirmsForAccounts(OrganisationTable table) {
+        this.table = table;
+    }
+
+    @Override
+    public Optional<Firm> find(String typed) {
+        return TaxId.read(typed)
+                .filter(TaxId.Typed::right)
+                .map(TaxId.Typed::taxId)
+                .flatMap(table::byTaxId)
+                .or(() -> table.byName(ClusterActor.normalised(typed)))
+                .map(it -> new Firm(it.id(), it.name()));
+    }
+
+    @Override
+    public Map<UUID, String> names(Collection<UUID> ids) {
+        return table.names(ids);
+    }
+}

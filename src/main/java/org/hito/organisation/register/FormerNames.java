@@ -1,0 +1,106 @@
+package org.hito.organisation.register;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** What organisations were called before. Initiatives call them as the register does, and what was typed goes on meaning them. */
+@Component
+public class FormerNames {
+
+    private final JdbcClient jdbc;
+
+    FormerNames(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** Today's names of the actors of an initiative, by the plain spelling of each name that they had. */
+    public Map<String, String> now(UUID initiative) {
+        return by("a.name", initiative);
+    }
+
+    /** The actors of an initiative by the plain spelling of each name that they had. */
+    Map<String, UUID> actors(UUID initiative) {
+        Map<String, UUID> ids = new HashMap<>();
+        by("a.id::text", initiative).forEach((name, id) -> ids.put(name, UUID.fromString(id)));
+        return ids;
+    }
+
+    private Map<String, String> by(String told, UUID initiative) {
+        Map<String, String> found = new HashMap<>();
+        jdbc.sql(
+                        "SELECT former, " + told
+                                + """
+                         FROM actor a
+                        JOIN organisation o ON o.id = a.organisation OR o.merged_into = a.organisation
+                        CROSS JOIN LATERAL unnest(o.former_names || CASE WHEN o.merged_into IS NULL THEN '{}' ELSE ARRAY[o.name] END) former
+                        WHERE a.initiative = ?
+                        """)
+                .param(initiative)
+                .query(row -> {
+                    found.put(ClusterActor.normalised(row.getString(1)), row.getString(2));
+                });
+        return found;
+    }
+
+    /**
+     * Keeps the name that an organisation loses.
+     *
+     * @return the initiatives that called it so, and call it by the new one now
+     */
+    List<UUID> renamed(Organisation before, Organisation after) {
+        jdbc.sql(
+                        """
+                        UPDATE organisation SET former_names = array_append(array_remove(former_names, :name), :name) WHERE id = :id
+                        """)
+                .param("name", before.name())
+                .param("id", after.id())
+                .update();
+        return call(after, before.name());
+    }
+
+    /** Whoever called an organisation so calls it by its name now; tells which initiatives did. */
+    List<UUID> call(Organisation organisation, String before) {
+        return jdbc.sql(
+                        """
+                        UPDATE actor a SET name = :name, name_key = :key
+                        WHERE organisation = :id AND replace(name_key, ' ', '') = replace(:before, ' ', '')
+                          AND NOT EXISTS (SELECT 1 FROM actor o WHERE o.initiative = a.initiative AND o.name_key = :key AND o.id <> a.id)
+                        RETURNING initiative
+                        """)
+                .param("id", organisation.id())
+                .param("name", organisation.name())
+                .param("key", ClusterActor.normalised(organisation.name()))
+                .param("before", ClusterActor.normalised(before))
+                .query(UUID.class)
+                .list();
+    }
+
+    /** Remembers which initiative brought an organisation into the register. */
+    void namedBy(UUID organisation, UUID initiative) {
+        jdbc.sql("UPDATE organisation SET named_by = ? WHERE id = ?")
+                .params(initiative, organisation)
+                .update();
+    }
+
+    /** Whether the register knows an organisation by the forms of this initiative and by nothing else. */
+    public boolean only(UUID initiative, UUID organisation) {
+        @Nullable
+        Boolean only = jdbc.sql(
+                        """
+                        SELECT o.named_by = :initiative AND o.tax_id IS NULL AND o.merged_into IS NULL
+                          AND NOT EXISTS (SELECT 1 FROM actor a WHERE a.organisation = o.id AND a.initiative <> :initiative)
+                        FROM organisation o WHERE o.id = :organisation
+                        """)
+                .param("initiative", initiative)
+                .param("organisation", organisation)
+                .query(Boolean.class)
+                .optional()
+                .orElse(null);
+        return Boolean.TRUE.equals(only);
+    }
+}

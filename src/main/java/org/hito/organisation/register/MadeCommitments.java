@@ -1,0 +1,54 @@
+package org.hito.organisation.register;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.platform.Rows;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Commitments that stand, each by its id, for whoever follows what becomes of them. */
+@Component
+public class MadeCommitments {
+
+    /** @param organisation of whoever made it, in the register of the community */
+    public record Made(UUID id, UUID initiative, UUID organisation, Commitment commitment) {}
+
+    private static final Rows<Made> ROW = Rows.of(Made.class);
+
+    private static final String SELECT =
+            """
+            SELECT c.id, c.initiative, a.organisation, a.name AS commitment_actor, c.kind AS commitment_kind,
+              c.description AS commitment_description, c.hours_per_month AS commitment_hours_per_month,
+              c.amount AS commitment_amount, c.currency AS commitment_currency, c.signatory AS commitment_signatory,
+              c.until AS commitment_until
+            FROM actor_commitment c JOIN actor a ON a.id = c.actor
+            """;
+
+    private final JdbcClient jdbc;
+
+    MadeCommitments(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** By the name of who made them. */
+    public List<Made> of(UUID initiative) {
+        return jdbc.sql(SELECT + " WHERE c.initiative = ? AND NOT c.dropped ORDER BY lower(a.name), c.position")
+                .param(initiative)
+                .query(ROW)
+                .list();
+    }
+
+    /** Those of an organisation, in whatever initiative. */
+    public List<Made> ofOrganisation(UUID organisation) {
+        return jdbc.sql(SELECT + " WHERE a.organisation = ? AND NOT c.dropped ORDER BY c.until, c.position")
+                .param(organisation)
+                .query(ROW)
+                .list();
+    }
+
+    /** Also one that its form names no longer. */
+    public Optional<Made> find(UUID id) {
+        return jdbc.sql(SELECT + " WHERE c.id = ?").param(id).query(ROW).optional();
+    }
+}

@@ -1,0 +1,122 @@
+package org.hito.organisation.register;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds among many names the one that is nearly the same as another. A name is held only against those with which it shares one of
+ * its rarest words, spelling mistakes aside: thousands that begin alike take no longer than thousands that do not.
+ */
+final class NearNames {
+
+    /** So many names are held against one, those first that share what fewest do. */
+    private static final int MOST_COMPARED = 60;
+
+    private final List<String> names;
+    private final long[][] parts;
+    private final Map<String, List<Integer>> places = new HashMap<>();
+
+    /** @param names normalised */
+    NearNames(Collection<String> names) {
+        this.names = List.copyOf(names);
+        this.parts = new long[this.names.size()][];
+        for (int i = 0; i < this.names.size(); i++) {
+            for (String mark : marks(this.names.get(i))) {
+                places.computeIfAbsent(mark, it -> new ArrayList<>(2)).add(i);
+            }
+        }
+    }
+
+    /**
+     * The nearest of them.
+     *
+     * @param least from 0 to 1: the share of groups of three letters that both have, as PostgreSQL measures it
+     */
+    Optional<String> to(String name, double least) {
+        long[] asked = parts(name);
+        double most = 0;
+        String nearest = null;
+        for (int place : candidates(name)) {
+            if (parts[place] == null) {
+                parts[place] = parts(names.get(place));
+            }
+            double near = near(asked, parts[place]);
+            if (near >= least && near > most) {
+                most = near;
+                nearest = names.get(place);
+            }
+        }
+        return Optional.ofNullable(nearest);
+    }
+
+    private Set<Integer> candidates(String name) {
+        List<List<Integer>> shared = marks(name).stream()
+                .map(it -> places.getOrDefault(it, List.of()))
+                .filter(it -> !it.isEmpty() && it.size() <= MOST_COMPARED)
+                .sorted((one, other) -> Integer.compare(one.size(), other.size()))
+                .toList();
+        Set<Integer> candidates = new LinkedHashSet<>();
+        for (List<Integer> each : shared) {
+            if (candidates.size() >= MOST_COMPARED) {
+                break;
+            }
+            candidates.addAll(each);
+        }
+        return candidates;
+    }
+
+    /** What two spellings of a name have in common: the sound of each word, of two in a row and of all, and how a word begins. */
+    private static Set<String> marks(String name) {
+        String[] words = name.split(" ");
+        List<String> sounds = Arrays.stream(words).map(NearNames::sound).toList();
+        Set<String> marks = new LinkedHashSet<>(sounds);
+        IntStream.range(1, words.length).forEach(i -> marks.add(sounds.get(i - 1) + " " + sounds.get(i)));
+        marks.add(String.join("", sounds));
+        Stream.of(words)
+                .filter(it -> it.length() > 4 && Character.isLetter(it.charAt(0)))
+                .forEach(it -> marks.add(it.substring(0, 4) + "*"));
+        return marks;
+    }
+
+    /** A word without what is misspelt most often: vowels behind the first letter, doubled letters, h, and letters that sound alike. */
+    private static String sound(String word) {
+        return word.replace('v', 'b')
+                .replace('z', 's')
+                .replace('y', 'i')
+                .replaceAll("c(?=[ei])", "s")
+                .replaceAll("(?<=.)[aeiouh]", "")
+                .replaceAll("([a-z])\\1+", "$1");
+    }
+
+    /** Groups of three letters, in order, each once; a word has two spaces before it and one behind. */
+    private static long[] parts(String name) {
+        return Arrays.stream(name.split(" "))
+                .map(it -> "  " + it + " ")
+                .flatMapToLong(word -> IntStream.range(0, word.length() - 2)
+                        .mapToLong(i ->
+                                (long) word.charAt(i) << 32 | (long) word.charAt(i + 1) << 16 | word.charAt(i + 2)))
+                .sorted()
+                .distinct()
+                .toArray();
+    }
+
+    private static double near(long[] one, long[] other) {
+        int both = 0;
+        for (int i = 0, j = 0; i < one.length && j < other.length; ) {
+            int order = Long.compare(one[i], other[j]);
+            both += order == 0 ? 1 : 0;
+            i += order <= 0 ? 1 : 0;
+            j += order >= 0 ? 1 : 0;
+        }
+        return (double) both / (one.length + other.length - both);
+    }
+}

@@ -1,0 +1,73 @@
+package org.hito.organisation.register;
+
+import java.util.List;
+import org.hito.platform.Cursor;
+import org.hito.platform.SearchWords;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** The register of organisations as a list that is filtered and paged by name. */
+@Component
+class OrganisationList {
+
+    private final JdbcClient jdbc;
+
+    OrganisationList(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    List<Organisation> page(RegisterFilter filter, @Nullable Cursor after, int rows) {
+        String digits = filter.text().replaceAll("[.\\s-]", "");
+        String name = ClusterActor.normalised(filter.text());
+        String longest = SearchWords.longest(name);
+        var query = jdbc.sql("SELECT * FROM organisation o WHERE merged_into IS NULL AND ("
+                        + (SearchWords.isIndexed(longest) ? "name_key LIKE :longest AND " : "")
+                        + "name_key LIKE ALL (:words)"
+                        + (digits.matches("[0-9]{3,11}")
+                                ? " OR tax_id LIKE :digits || '%' OR :digits LIKE tax_id || '_'"
+                                : "")
+                        + ")"
+                        + (filter.kind() == null ? "" : " AND kind = :kind")
+                        + (filter.size() == null ? "" : " AND size = :size")
+                        + (filter.municipality().isBlank() ? "" : " AND lower(municipality) = lower(:municipality)")
+                        + (filter.initiative() == null
+                                ? ""
+                                : " AND EXISTS (SELECT 1 FROM actor a WHERE a.organisation = o.id AND a.initiative = :initiative)")
+                        + (after == null ? "" : " AND (name_key, id) > (:key, :id)")
+                        + " ORDER BY name_key, id LIMIT :rows")
+                .param("words", SearchWords.all(name))
+                .param("longest", longest)
+                .param("digits", digits)
+                .param("kind", name(filter.kind()))
+                .param("size", name(filter.size()))
+                .param("municipality", filter.municipality().strip())
+                .param("initiative", filter.initiative())
+                .param("rows", rows);
+        query = after == null ? query : query.param("key", after.part(0)).param("id", after.id(1));
+        return query.query(OrganisationTable::row).list();
+    }
+
+    /** All that are named, for a choice; each is found by one step through the index. */
+    List<String> municipalities() {
+        return jdbc.sql(
+                        """
+                        WITH RECURSIVE one (key, name, n) AS (
+                          (SELECT lower(municipality), municipality, 1 FROM organisation
+                            WHERE municipality IS NOT NULL AND merged_into IS NULL ORDER BY lower(municipality), municipality LIMIT 1)
+                          UNION ALL
+                          SELECT next.key, next.name, n + 1 FROM one CROSS JOIN LATERAL (
+                            SELECT lower(o.municipality) AS key, o.municipality AS name FROM organisation o
+                            WHERE o.municipality IS NOT NULL AND o.merged_into IS NULL AND lower(o.municipality) > one.key
+                            ORDER BY lower(o.municipality), o.municipality LIMIT 1) next
+                          WHERE n < 300)
+                        SELECT name FROM one ORDER BY n
+                        """)
+                .query(String.class)
+                .list();
+    }
+
+    private static @Nullable String name(@Nullable Enum<?> constant) {
+        return constant == null ? null : constant.name();
+    }
+}

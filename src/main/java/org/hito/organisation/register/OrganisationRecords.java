@@ -1,0 +1,124 @@
+package org.hito.organisation.register;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.hito.audit.ErasedWords;
+import org.hito.audit.TrailedRecords;
+import org.hito.audit.record.TrailedRows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Where the trail holds what organisations are called, in the register of the community and in each initiative, and what is known of them. */
+@Component
+class OrganisationRecords implements TrailedRecords {
+
+    private static final String ORGANISATION = "organisation";
+    private static final String MERGED = "merged";
+    private static final String NAME = "name";
+    private static final String FACTS = "facts";
+    private static final String BOTH_MERGED = "actor.organisations-merged";
+    private static final String ACTOR_MERGED = "actor.merged";
+    private static final String LEFT_OUT = "actor.left-out";
+
+    private final TrailedRows rows;
+    private final JdbcClient jdbc;
+
+    OrganisationRecords(TrailedRows rows, JdbcClient jdbc) {
+        this.rows = rows;
+        this.jdbc = jdbc;
+    }
+
+    @Override
+    public List<Kind> kinds() {
+        return List.of(
+                new Kind(
+                                ORGANISATION,
+                                Set.of("actor.organisation-registered", "actor.organisation-changed", BOTH_MERGED),
+                                List.of(ORGANISATION),
+                                List.of(NAME, FACTS),
+                                Match.COPY,
+                                rows.of(
+                                        "/actors/{id}",
+                                        ORGANISATION,
+                                        """
+                                        SELECT id AS organisation, name, jsonb_build_object('taxId', tax_id, 'kind', kind, 'size', size,
+                                          'chainLinks', to_jsonb(chain_links), 'anchor', anchor, 'constituted', constituted,
+                                          'municipality', municipality) AS "facts:json"
+                                        FROM organisation
+                                        """),
+                                new Registered())
+                        .since(NAME, FACTS)
+                        .alwaysEntered(),
+                new Kind(
+                                ORGANISATION,
+                                Set.of(BOTH_MERGED),
+                                List.of(MERGED),
+                                List.of(ORGANISATION),
+                                Match.COPY,
+                                rows.of(
+                                        "/actors/{id}",
+                                        MERGED,
+                                        "SELECT id AS merged, merged_into AS organisation FROM organisation"),
+                                new Survivors(jdbc))
+                        .since(ORGANISATION)
+                        .alwaysEntered(),
+                new Kind(
+                                ORGANISATION,
+                                Set.of(
+                                        "actor.identified",
+                                        "actor.commitment-recorded",
+                                        "actor.renamed",
+                                        ACTOR_MERGED,
+                                        LEFT_OUT),
+                                List.of(ORGANISATION),
+                                List.of(NAME),
+                                Match.COPY,
+                                rows.of(
+                                        "/initiatives/{id}/actors",
+                                        "initiative",
+                                        "SELECT initiative, organisation, name FROM actor"),
+                                new Called())
+                        .since(NAME));
+    }
+
+    /** Of two that were merged the entry tells both names. */
+    private static final class Registered implements Reading {
+
+        @Override
+        public @Nullable Object of(String event, @Nullable Object told) {
+            if (ErasedWords.areMarkedIn(told)) {
+                return UNTOLD;
+            }
+            if (told instanceof Map<?, ?> facts) {
+                Map<Object, @Nullable Object> beside = new LinkedHashMap<>(facts);
+                beside.remove(NAME);
+                return beside;
+            }
+            return told;
+        }
+
+        @Override
+        public String called(String field, String event, Map<String, @Nullable Object> data) {
+            return field.equals(NAME) && event.equals(BOTH_MERGED) ? "survivor" : field;
+        }
+    }
+
+    /** An initiative may go on calling it otherwise than the register after a merge, which earlier versions did not enter. */
+    private static final class Called implements Reading {
+
+        private static final Set<String> UNKNOWN_AFTER = Set.of(ACTOR_MERGED, LEFT_OUT);
+
+        @Override
+        public @Nullable Object of(String event, @Nullable Object name) {
+            return name == null && UNKNOWN_AFTER.contains(event) ? UNTOLD : Reading.unlessErased(event, name);
+        }
+
+        @Override
+        public String called(String field, String event, Map<String, @Nullable Object> data) {
+            return event.equals(LEFT_OUT) ? "" : event.equals(ACTOR_MERGED) ? "called" : field;
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package org.hito.organisation.register;
+
+import java.time.Clock;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.audit.Stream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Many organisations at once: one statement for each question, whatever their number. */
+@Component
+public class RegisterBatch {
+
+    /** Nearer than what one organisation's page shows: a file is looked through by eye. */
+    private static final double SIMILAR = 0.65;
+
+    private final OrganisationTable table;
+    private final OrganisationBatchTable batch;
+    private final Organisations organisations;
+    private final ApplicationEventPublisher events;
+    private final Trail trail;
+    private final Clock clock;
+
+    RegisterBatch(
+            OrganisationTable table,
+            OrganisationBatchTable batch,
+            Organisations organisations,
+            ApplicationEventPublisher events,
+            Trail trail,
+            Clock clock) {
+        this.table = table;
+        this.batch = batch;
+        this.organisations = organisations;
+        this.events = events;
+        this.trail = trail;
+        this.clock = clock;
+    }
+
+    /** Lets nobody else register until the transaction ends, so that what is found to be free stays free. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void lock() {
+        table.lock();
+    }
+
+    /** Names of those that have these tax ids, by the digits. */
+    public Map<String, String> byTaxIds(Collection<String> digits) {
+        return batch.byTaxIds(digits);
+    }
+
+    /** Names of those that are spelt alike, by normalised name. */
+    public Map<String, String> byNames(Collection<String> normalised) {
+        return batch.byNames(normalised);
+    }
+
+    /** Those that are spelt like one of these normalised names. */
+    public List<Organisation> named(Collection<String> normalised) {
+        return batch.named(normalised);
+    }
+
+    /** Those that have these tax ids, by the digits. */
+    public Map<String, Organisation> numbered(Collection<String> digits) {
+        return batch.numbered(digits);
+    }
+
+    /** Those of them that were not merged into another, by id. */
+    public Map<UUID, Organisation> standing(Collection<UUID> ids) {
+        return batch.standing(ids).stream().collect(Collectors.toMap(Organisation::id, it -> it));
+    }
+
+    /** Somebody found out more of an organisation, or that something was wrong. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void correct(Organisation before, Organisation after) {
+        organisations.change(before, after);
+        events.publishEvent(new OrganisationCorrected(after.id()));
+    }
+
+    /** The one with the nearest name, for those of these normalised names that are nearly the same as one. */
+    public Map<String, String> similar(Collection<String> normalised, Runnable looked) {
+        Map<String, String> names = batch.names();
+        NearNames registered = new NearNames(names.keySet());
+        Map<String, String> similar = new HashMap<>();
+        for (String name : normalised) {
+            registered.to(name, SIMILAR).map(names::get).ifPresent(it -> similar.put(name, it));
+            looked.run();
+        }
+        return similar;
+    }
+
+    /** @param source where they come from, for the record */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void add(List<Organisation> organisations, UUID source) {
+        batch.add(organisations, clock.instant());
+        for (Organisation it : organisations) {
+            trail.record(TrailEntry.of(Stream.SYSTEM, "actor.organisation-registered")
+                    .with("organisation", it.id().toString())
+                    .with("name", it.name())
+                    .with("import", source.toString())
+                    .with("facts", OrganisationTable.facts(it)));
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package org.hito.organisation.register.web;
+
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.Organisations;
+import org.hito.organisation.register.RegisterFilter;
+import org.hito.platform.PageLimit;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** What a field that names an organisation offers while somebody types. */
+@Controller
+class NamesOfRegister {
+
+    private static final int SHOWN = 8;
+
+    private final Organisations organisations;
+
+    NamesOfRegister(Organisations organisations) {
+        this.organisations = organisations;
+    }
+
+    /**
+     * @param q words of the name, or the beginning of the tax id
+     * @param kind of those that the field takes, or null for all
+     * @param identified whether the field takes a tax id, so that who has none is no answer
+     */
+    @GetMapping("/actors/names")
+    String names(
+            @RequestParam(defaultValue = "") String q,
+            @RequestParam(required = false) @Nullable ActorKind kind,
+            @RequestParam(defaultValue = "false") boolean identified,
+            Model model) {
+        RegisterFilter filter = new RegisterFilter(q, kind, null, "", null);
+        model.addAttribute(
+                "found",
+                organisations.page(filter, null, identified ? PageLimit.MAX : SHOWN).items().stream()
+                        .filter(it -> !identified || it.taxId() != null)
+                        .limit(SHOWN)
+                        .toList());
+        return "actor/names";
+    }
+}

@@ -1,0 +1,53 @@
+package org.hito.organisation.sheet;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.hito.organisation.register.ChainLink;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.RegisterActorForm;
+import org.hito.platform.PlainName;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a line says of an organisation that is registered already.
+ *
+ * @param told what the line says; cells that are empty, or differ in their spelling only, correct nothing
+ * @param kindTold whether a column tells the kind of actor, and not one answer for all lines
+ */
+public record Correction(UUID organisation, RegisterActorForm told, boolean kindTold) {
+
+    /** The organisation as it is if the line is right in these columns. */
+    Organisation of(Organisation before, Predicate<Column> taken) {
+        Organisation said = told.organisation(before.id());
+        return new Organisation(
+                before.id(),
+                taken.test(Column.NAME) && !alike(before.name(), said.name()) ? said.name() : before.name(),
+                taken.test(Column.TAX_ID) && before.taxId() == null ? said.taxId() : before.taxId(),
+                taken.test(Column.KIND) && (kindTold || before.kind() == null) ? said.kind() : before.kind(),
+                taken.test(Column.SIZE) && said.size() != null ? said.size() : before.size(),
+                taken.test(Column.CHAIN_LINKS) ? links(before.chainLinks(), said.chainLinks()) : before.chainLinks(),
+                taken.test(Column.ANCHOR) && told.anchor() != null ? told.anchor() : before.anchor(),
+                taken.test(Column.CONSTITUTED) && told.constituted() != null
+                        ? told.constituted()
+                        : before.constituted(),
+                taken.test(Column.MUNICIPALITY)
+                        ? town(before.municipality(), said.municipality())
+                        : before.municipality());
+    }
+
+    private static List<ChainLink> links(List<ChainLink> before, List<ChainLink> said) {
+        return said.isEmpty() || new HashSet<>(before).equals(new HashSet<>(said)) ? before : said;
+    }
+
+    private static @Nullable String town(@Nullable String before, @Nullable String said) {
+        return said == null || before != null && PlainName.of(before).equals(PlainName.of(said)) ? before : said;
+    }
+
+    private static boolean alike(String before, String said) {
+        return PlainName.withoutLegalForm(before)
+                .replace(" ", "")
+                .equals(PlainName.withoutLegalForm(said).replace(" ", ""));
+    }
+}

@@ -1,0 +1,141 @@
+package org.hito.organisation.sheet;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.hito.document.sheet.Sheet;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.RegisterBatch;
+import org.hito.platform.PageOf;
+import org.hito.platform.StateMoved;
+import org.hito.platform.TaxId;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Lines that say something else of a registered organisation than the register does: shown field by field, and taken over as far as
+ * somebody says. What is not taken stays in the list until the file is forgotten.
+ */
+@Component
+public class FileCorrections {
+
+    private final ActorImports imports;
+    private final ImportTable table;
+    private final RegisterBatch register;
+    private final RegisterExport export;
+
+    FileCorrections(ActorImports imports, ImportTable table, RegisterBatch register, RegisterExport export) {
+        this.imports = imports;
+        this.table = table;
+        this.register = register;
+        this.export = export;
+    }
+
+    /**
+     * One organisation that a line corrects.
+     *
+     * @param line as a spreadsheet counts
+     * @param name as the register has it
+     */
+    public record Corrected(int line, UUID organisation, String name, List<Field> fields) {}
+
+    /** What the register says and what the file says, in the reader's words. */
+    public record Field(Column column, String before, String after) {}
+
+    /** @param columns what is taken over of the line; everything if it is left out */
+    public record Taken(int line, @Nullable Set<Column> columns) {
+
+        boolean holds(Column column) {
+            return columns == null || columns.contains(column);
+        }
+    }
+
+    /** In the order of the file. */
+    public PageOf<Corrected> of(ActorImport read, @Nullable String after, int limit) {
+        PageOf<ImportLine> lines = imports.correcting(read, after, limit);
+        Map<UUID, Organisation> registered = registered(lines.items());
+        List<Corrected> shown = new ArrayList<>();
+        for (ImportLine line : lines.items()) {
+            Organisation before = registered.get(correction(line).organisation());
+            Corrected corrected = before == null ? null : shown(line, before);
+            if (corrected != null && !corrected.fields().isEmpty()) {
+                shown.add(corrected);
+            }
+        }
+        return new PageOf<>(shown, lines.next());
+    }
+
+    /** @param taken null for everything that the file says */
+    @Transactional
+    public ActorImport take(UUID id, @Nullable List<Taken> taken) {
+        imports.get(id);
+        register.lock();
+        table.lock(id);
+        Map<Integer, Taken> asked = taken == null
+                ? Map.of()
+                : taken.stream()
+                        .filter(Objects::nonNull)
+                        .collect(Collectors.toMap(Taken::line, it -> it, (one, other) -> one));
+        List<ImportLine> lines = table.lines(id, ImportTable.Which.CORRECTING, 0, Sheet.MAX_LINES).stream()
+                .filter(it -> taken == null || asked.containsKey(it.number()))
+                .toList();
+        if (lines.isEmpty()) {
+            throw StateMoved.slip("problem.actor-import-no-correction");
+        }
+        Map<UUID, Organisation> registered = registered(lines);
+        for (ImportLine line : lines) {
+            Organisation before = registered.get(correction(line).organisation());
+            if (before != null) {
+                Taken of = asked.get(line.number());
+                Predicate<Column> columns = of == null ? column -> true : of::holds;
+                correct(before, correction(line).of(before, columns));
+            }
+        }
+        table.corrected(id, lines.stream().map(ImportLine::number).toList());
+        return imports.get(id);
+    }
+
+    /** A tax id that somebody else got meanwhile stops everything. */
+    private void correct(Organisation before, Organisation after) {
+        TaxId taxId = after.taxId();
+        if (taxId != null && !taxId.equals(before.taxId())) {
+            Organisation other = register.numbered(List.of(taxId.digits())).get(taxId.digits());
+            if (other != null) {
+                throw StateMoved.slip("problem.actor-import-tax-id-taken", taxId.toString(), other.name());
+            }
+        }
+        register.correct(before, after);
+    }
+
+    private Corrected shown(ImportLine line, Organisation before) {
+        Locale locale = LocaleContextHolder.getLocale();
+        Organisation after = correction(line).of(before, column -> true);
+        List<Field> fields = new ArrayList<>();
+        Arrays.stream(Column.values()).forEach(column -> {
+            String was = export.cell(before, column, locale);
+            String is = export.cell(after, column, locale);
+            if (!was.equals(is)) {
+                fields.add(new Field(column, was, is));
+            }
+        });
+        return new Corrected(line.number(), before.id(), before.name(), fields);
+    }
+
+    private Map<UUID, Organisation> registered(List<ImportLine> lines) {
+        return register.standing(
+                lines.stream().map(it -> correction(it).organisation()).toList());
+    }
+
+    private static Correction correction(ImportLine line) {
+        return Objects.requireNonNull(line.correction());
+    }
+}

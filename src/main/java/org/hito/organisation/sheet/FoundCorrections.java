@@ -1,0 +1,79 @@
+package org.hito.organisation.sheet;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.RegisterBatch;
+import org.hito.platform.PlainName;
+import org.hito.platform.TaxId;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * Finds the lines of a file that tell of an organisation of the register: by its tax id, or by its name where one of the two has
+ * no tax id. Of several lines about one organisation the first counts.
+ */
+@Component
+class FoundCorrections {
+
+    private final RegisterBatch register;
+
+    FoundCorrections(RegisterBatch register) {
+        this.register = register;
+    }
+
+    /**
+     * @param same lines whose organisation has their tax id and says the same in everything
+     * @param lines what others correct, by number
+     */
+    record Found(Set<Integer> same, Map<Integer, Correction> lines) {}
+
+    Found in(List<ImportLine> lines, boolean kindTold) {
+        List<ImportLine> good = lines.stream().filter(ImportLine::good).toList();
+        Map<String, Organisation> numbered = register.numbered(good.stream()
+                .map(FoundCorrections::taxId)
+                .filter(Objects::nonNull)
+                .toList());
+        Map<String, Organisation> named = new HashMap<>();
+        register.named(good.stream().map(FoundCorrections::name).toList())
+                .forEach(it -> named.putIfAbsent(PlainName.of(it.name()), it));
+        Found found = new Found(new HashSet<>(), new HashMap<>());
+        Set<UUID> seen = new HashSet<>();
+        for (ImportLine line : good) {
+            Organisation byNumber = numbered.get(taxId(line));
+            Organisation byName = named.get(name(line));
+            Organisation before = byNumber != null ? byNumber : unnumbered(line, byName);
+            if (before == null || byName != null && !byName.id().equals(before.id()) || !seen.add(before.id())) {
+                continue;
+            }
+            Correction correction = new Correction(before.id(), Objects.requireNonNull(line.facts()), kindTold);
+            if (!correction.of(before, column -> true).equals(before)) {
+                found.lines().put(line.number(), correction);
+            } else if (byNumber != null) {
+                found.same().add(line.number());
+            }
+        }
+        return found;
+    }
+
+    /** Two tax ids are two organisations, however they are called. */
+    private static @Nullable Organisation unnumbered(ImportLine line, @Nullable Organisation byName) {
+        return byName == null || taxId(line) != null && byName.taxId() != null ? null : byName;
+    }
+
+    private static String name(ImportLine line) {
+        return PlainName.of(Objects.requireNonNull(line.name()));
+    }
+
+    private static @Nullable String taxId(ImportLine line) {
+        String typed = Objects.requireNonNull(line.facts()).taxId();
+        return typed == null
+                ? null
+                : TaxId.read(typed).map(it -> it.taxId().digits()).orElse(null);
+    }
+}

@@ -1,0 +1,200 @@
+package org.hito.organisation.sheet;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import org.hito.form.FieldError;
+import org.hito.organisation.register.RegisterActorForm;
+import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Rows of files that were brought and of their lines. */
+@Component
+class ImportTable {
+
+    private static final TypeReference<List<FieldError>> ERRORS = new TypeReference<>() {};
+    private static final String WORKED_OUT = "digitWorkedOut";
+    private static final Rows<ActorImport> IMPORT = Rows.of(ActorImport.class);
+
+    private final JdbcClient jdbc;
+    private final JsonMapper json;
+
+    ImportTable(JdbcClient jdbc, JsonMapper json) {
+        this.jdbc = jdbc;
+        this.json = json;
+    }
+
+    /** Which lines of a file are asked for. */
+    enum Which {
+        ALL("true"),
+        GOOD("errors IS NULL"),
+        WRONG("errors IS NOT NULL"),
+        TO_MEND("errors IS NOT NULL AND correction IS NULL"),
+        CORRECTING("correction IS NOT NULL"),
+        SIMILAR("errors IS NULL AND similar_to IS NOT NULL");
+
+        private final String condition;
+
+        Which(String condition) {
+            this.condition = condition;
+        }
+    }
+
+    /** A file that was looked at and left makes room for the next one. */
+    void dropOpen(UUID person) {
+        jdbc.sql("DELETE FROM actor_import WHERE person = ? AND status = 'PREVIEWED'")
+                .param(person)
+                .update();
+    }
+
+    void drop(UUID id) {
+        jdbc.sql("DELETE FROM actor_import WHERE id = ?").param(id).update();
+    }
+
+    /** A file as it was read, before anything of it is registered. */
+    void add(ActorImport read, UUID person) {
+        jdbc.sql(
+                        """
+                        INSERT INTO actor_import (id, person, file_name, sha256, at, status, file, columns, unused, kind, left_out, unchanged)
+                        VALUES (:id, :person, :fileName, :sha256, :at, :status, :file, CAST(:columns AS jsonb), :unused, :kind,
+                          CAST(:left AS jsonb), :unchanged)
+                        """)
+                .param("id", read.id())
+                .param("person", person)
+                .param("fileName", read.fileName())
+                .param("sha256", read.sha256())
+                .param("at", Timestamp.from(read.at()))
+                .param("status", read.status().name())
+                .param("file", read.file())
+                .param("columns", json.writeValueAsString(read.columns()))
+                .param("kind", read.kind() == null ? null : read.kind().name())
+                .param("unused", read.unused().toArray(String[]::new))
+                .param("left", json.writeValueAsString(read.left()))
+                .param("unchanged", read.unchanged())
+                .update();
+    }
+
+    void add(UUID id, List<ImportLine> lines) {
+        jdbc.sql(
+                        """
+                        INSERT INTO actor_import_line (import, line, name, facts, errors, similar_to, correction)
+                        SELECT :id, CAST(line AS integer), name, CAST(facts AS jsonb), CAST(errors AS jsonb), similar_to,
+                          CAST(correction AS jsonb)
+                        FROM unnest(:numbers, :names, :facts, :errors, :similar, :corrections)
+                          AS t(line, name, facts, errors, similar_to, correction)
+                        """)
+                .param("id", id)
+                .param("numbers", texts(lines, it -> String.valueOf(it.number())))
+                .param("names", texts(lines, ImportLine::name))
+                .param("facts", texts(lines, it -> it.good() ? facts(it) : null))
+                .param("errors", texts(lines, it -> it.good() ? null : json.writeValueAsString(it.errors())))
+                .param("similar", texts(lines, ImportLine::similar))
+                .param(
+                        "corrections",
+                        texts(lines, it -> it.correction() == null ? null : json.writeValueAsString(it.correction())))
+                .update();
+    }
+
+    /** Lines that were good when the file was read and are no longer. */
+    void spoil(UUID id, List<ImportLine> wrong) {
+        jdbc.sql("DELETE FROM actor_import_line WHERE import = :id AND line = ANY (:lines)")
+                .param("id", id)
+                .param("lines", wrong.stream().map(ImportLine::number).toArray(Integer[]::new))
+                .update();
+        add(id, wrong);
+    }
+
+    /** The register says now what these lines say. */
+    void corrected(UUID id, List<Integer> lines) {
+        int done = jdbc.sql("DELETE FROM actor_import_line WHERE import = :id AND line = ANY (:lines)")
+                .param("id", id)
+                .param("lines", lines.toArray(Integer[]::new))
+                .update();
+        jdbc.sql("UPDATE actor_import SET unchanged = unchanged + ? WHERE id = ?")
+                .params(done, id)
+                .update();
+    }
+
+    Optional<ActorImport> find(UUID id, UUID person) {
+        return jdbc.sql(
+                        """
+                        SELECT i.*, i.left_out AS left,
+                          (SELECT count(*) FROM actor_import_line l WHERE l.import = i.id) + i.unchanged AS lines,
+                          (SELECT count(*) FROM actor_import_line l WHERE l.import = i.id AND errors IS NULL) AS good,
+                          (SELECT count(*) FROM actor_import_line l WHERE l.import = i.id AND correction IS NOT NULL) AS corrections,
+                          (SELECT count(*) FROM actor_import_line l
+                            WHERE l.import = i.id AND errors IS NULL AND similar_to IS NOT NULL) AS similar,
+                          (SELECT count(*) FROM actor_import_line l
+                            WHERE l.import = i.id AND l.facts -> 'digitWorkedOut' IS NOT NULL) AS digits
+                        FROM actor_import i WHERE i.id = ? AND i.person = ?
+                        """)
+                .params(id, person)
+                .query(IMPORT)
+                .optional();
+    }
+
+    Optional<UUID> last(UUID person) {
+        return jdbc.sql("SELECT id FROM actor_import WHERE person = ? ORDER BY at DESC LIMIT 1")
+                .param(person)
+                .query(UUID.class)
+                .optional();
+    }
+
+    /** Whoever confirms or drops a file does so alone. */
+    void lock(UUID id) {
+        jdbc.sql("SELECT id FROM actor_import WHERE id = ? FOR UPDATE")
+                .param(id)
+                .query(UUID.class)
+                .optional();
+    }
+
+    void confirmed(UUID id, int imported, Instant now) {
+        jdbc.sql("UPDATE actor_import SET status = 'CONFIRMED', imported = ?, confirmed_at = ? WHERE id = ?")
+                .params(imported, Timestamp.from(now), id)
+                .update();
+    }
+
+    List<ImportLine> lines(UUID id, Which which, int after, int limit) {
+        return jdbc.sql("SELECT * FROM actor_import_line WHERE import = ? AND line > ? AND " + which.condition
+                        + " ORDER BY line LIMIT ?")
+                .params(id, after, limit)
+                .query((row, n) -> line(row))
+                .list();
+    }
+
+    /** What is registered, and beside it what is only told of it. */
+    private String facts(ImportLine line) {
+        ObjectNode facts = json.valueToTree(line.facts());
+        return (line.digitWorkedOut() ? facts.put(WORKED_OUT, true) : facts).toString();
+    }
+
+    private ImportLine line(ResultSet row) throws SQLException {
+        String stored = row.getString("facts");
+        ObjectNode facts = stored == null ? null : (ObjectNode) json.readTree(stored);
+        boolean workedOut = facts != null && facts.remove(WORKED_OUT) != null;
+        String errors = row.getString("errors");
+        String correction = row.getString("correction");
+        return new ImportLine(
+                row.getInt("line"),
+                row.getString("name"),
+                facts == null ? null : json.treeToValue(facts, RegisterActorForm.class),
+                errors == null ? List.of() : json.readValue(errors, ERRORS),
+                row.getString("similar_to"),
+                correction == null ? null : json.readValue(correction, Correction.class),
+                workedOut);
+    }
+
+    private static @Nullable String[] texts(List<ImportLine> lines, Function<ImportLine, @Nullable String> part) {
+        return lines.stream().map(part).toArray(String[]::new);
+    }
+}

@@ -1,0 +1,168 @@
+package org.hito.organisation.sheet;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.document.sheet.CellError;
+import org.hito.document.sheet.Sheet;
+import org.hito.form.FieldError;
+import org.hito.form.FormData;
+import org.hito.form.FormOutcome;
+import org.hito.form.FormSchema;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.ChainLink;
+import org.hito.organisation.register.FirmSize;
+import org.hito.organisation.register.RegisterActorForm;
+import org.hito.organisation.register.TaxIdRule;
+import org.hito.platform.TaxId;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Holds a line against the form that registers one organisation; what only firms are asked is left out for others. */
+final class LineCheck {
+
+    /** One more than there are is enough to refuse them. */
+    private static final int MOST_LINKS = ChainLink.values().length + 1;
+
+    private static final List<String> OF_FIRMS = List.of("size", "chainLinks", "anchor");
+
+    private final FormSchema schema;
+    private final Columns columns;
+    private final SheetWords words;
+    private final JsonMapper json;
+
+    LineCheck(FormSchema schema, Columns columns, SheetWords words, JsonMapper json) {
+        this.schema = schema;
+        this.columns = columns;
+        this.words = words;
+        this.json = json;
+    }
+
+    ImportLine check(Sheet.Line read) {
+        List<FieldError> errors = broken(read);
+        Set<String> unread = errors.stream().map(FieldError::field).collect(Collectors.toSet());
+        Sheet.Line line = read.withoutErrors();
+        ObjectNode sent = sent(line, errors);
+        List<String> untold =
+                Stream.of("anchor", "constituted").filter(it -> !sent.has(it)).toList();
+        FormOutcome outcome = FormData.check(schema, sent, json.createObjectNode(), FormData.Mode.COMPLETE);
+        outcome.errors().stream().filter(it -> !unread.contains(it.field())).forEach(it -> errors.add(withWords(it)));
+        String taxId = sent.path("taxId").asString("");
+        TaxIdRule.wrong(taxId).ifPresent(errors::add);
+        String name = columns.of(line, Column.NAME);
+        if (!errors.isEmpty()) {
+            return new ImportLine(line.number(), cut(name), null, errors, null, null);
+        }
+        ObjectNode data = outcome.data();
+        data.remove(untold);
+        return new ImportLine(
+                        line.number(), name, json.treeToValue(data, RegisterActorForm.class), List.of(), null, null)
+                .withDigit(digitWorkedOut(line));
+    }
+
+    /** Cells that hold an error of the spreadsheet, which is nobody's name or town. */
+    private List<FieldError> broken(Sheet.Line line) {
+        return Arrays.stream(Column.values())
+                .filter(it -> CellError.is(columns.of(line, it)))
+                .map(it -> new FieldError(it.field(), "type", Map.of("kind", "cell", "limit", columns.of(line, it))))
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    /** A form shows what can be chosen, a file does not: the words are told with the error. */
+    private FieldError withWords(FieldError error) {
+        Enum<?>[] choices =
+                switch (error.code() + " " + ActorImport.whole(error.field())) {
+                    case "option kind" -> ActorKind.values();
+                    case "option size" -> FirmSize.values();
+                    case "option chainLinks" -> ChainLink.values();
+                    default -> new Enum<?>[0];
+                };
+        if (choices.length == 0) {
+            return error;
+        }
+        String known = Arrays.stream(choices)
+                .map(it -> words.word(it, LocaleContextHolder.getLocale()))
+                .collect(Collectors.joining(", "));
+        return new FieldError(error.field(), error.code(), Map.of("kind", "words", "limit", known));
+    }
+
+    private ObjectNode sent(Sheet.Line line, List<FieldError> errors) {
+        ObjectNode sent = json.createObjectNode();
+        text(sent, "name", columns.of(line, Column.NAME));
+        text(sent, "taxId", taxId(line));
+        text(sent, "kind", words.kind(columns.of(line, Column.KIND)));
+        text(sent, "size", words.size(columns.of(line, Column.SIZE)));
+        List<String> links = Arrays.stream(columns.of(line, Column.CHAIN_LINKS).split("[,;/|\n]"))
+                .map(String::strip)
+                .filter(it -> !it.isEmpty())
+                .map(words::link)
+                .distinct()
+                .limit(MOST_LINKS)
+                .toList();
+        if (!links.isEmpty()) {
+            links.forEach(sent.putArray("chainLinks")::add);
+        }
+        answer(line, Column.ANCHOR, "anchor", errors).ifPresent(it -> sent.put("anchor", it));
+        answer(line, Column.CONSTITUTED, "constituted", errors).ifPresent(it -> sent.put("constituted", it));
+        text(sent, "municipality", columns.of(line, Column.MUNICIPALITY));
+        if (!sent.path("kind").asString("").equals("FIRM")) {
+            sent.remove(OF_FIRMS);
+        }
+        return sent;
+    }
+
+    /** As the form writes it, if it is one in any way of writing. */
+    private String taxId(Sheet.Line line) {
+        String written = written(line);
+        return TaxId.read(written)
+                .map(it -> it.taxId().digits() + "-" + it.checkDigit())
+                .orElse(written);
+    }
+
+    /** The file has the number and nothing behind it. */
+    private boolean digitWorkedOut(Sheet.Line line) {
+        String written = written(line);
+        String digits =
+                written.replaceFirst("[.,]0$", "").replaceAll("[^0-9]", "").replaceFirst("^0+", "");
+        return TaxId.read(written)
+                .filter(it -> it.taxId().digits().equals(digits))
+                .isPresent();
+    }
+
+    /** With the check digit of a column of its own. */
+    private String written(Sheet.Line line) {
+        String number = columns.of(line, Column.TAX_ID);
+        String digit = columns.of(line, Column.CHECK_DIGIT).replaceFirst("[.,]0$", "");
+        boolean apart = !number.isEmpty() && !digit.isEmpty() && !number.matches(".*\\p{Pd}\\s*[0-9]\\s*");
+        return apart ? number.replaceFirst("[.,]0$", "") + "-" + digit : number;
+    }
+
+    private Optional<Boolean> answer(Sheet.Line line, Column column, String field, List<FieldError> errors) {
+        String written = columns.of(line, column);
+        if (written.isEmpty()) {
+            return Optional.empty();
+        }
+        Boolean answer = words.answer(written);
+        if (answer == null) {
+            errors.add(new FieldError(field, "type", Map.of("kind", "answer")));
+        }
+        return Optional.ofNullable(answer);
+    }
+
+    private static void text(ObjectNode sent, String field, String value) {
+        if (!value.isEmpty()) {
+            sent.put(field, value);
+        }
+    }
+
+    private static @Nullable String cut(String name) {
+        return name.isEmpty() ? null : name.length() > 160 ? name.substring(0, 160) : name;
+    }
+}

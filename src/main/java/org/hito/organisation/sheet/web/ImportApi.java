@@ -1,0 +1,141 @@
+package org.hito.organisation.sheet.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.sheet.ActorImport;
+import org.hito.organisation.sheet.ActorImports;
+import org.hito.organisation.sheet.Column;
+import org.hito.organisation.sheet.ColumnsTold;
+import org.hito.organisation.sheet.FileCorrections;
+import org.hito.organisation.sheet.ReadActorFile;
+import org.hito.platform.Ids;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.multipart.MultipartFile;
+
+/** Organisations from a spreadsheet by API: read first, imported by a second call. */
+@RestController
+@RequestMapping("/api/actor-imports")
+class ImportApi {
+
+    private final ReadActorFile reading;
+    private final ActorImports imports;
+    private final FileCorrections corrections;
+    private final ImportJson json;
+
+    ImportApi(ReadActorFile reading, ActorImports imports, FileCorrections corrections, ImportJson json) {
+        this.reading = reading;
+        this.imports = imports;
+        this.corrections = corrections;
+        this.json = json;
+    }
+
+    /** @param leaveOutSimilar whether lines with nearly the name of another stay outside */
+    record SentConfirmation(@Nullable Boolean leaveOutSimilar) {}
+
+    @PostMapping(consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
+    @Operation(
+            summary =
+                    "Reads a CSV or XLSX file and says line by line what is wrong in it; nothing is registered yet. A file"
+                            + " that was read before and not confirmed is forgotten")
+    ResponseEntity<ImportJson.Read> preview(
+            @RequestParam MultipartFile file,
+            @Parameter(description = "Of all lines, where no column of the file tells it")
+                    @RequestParam(required = false)
+                    @Nullable
+                    ActorKind kind,
+            @Parameter(
+                            description =
+                                    "What each column holds, from the left, with nothing for one that is not used; without this"
+                                            + " the headings say it")
+                    @RequestParam(required = false)
+                    @Nullable
+                    List<@Nullable Column> columns)
+            throws IOException {
+        ActorImport read = reading.read(UploadedSheet.name(file), file.getBytes(), new ColumnsTold(columns, kind));
+        return ResponseEntity.created(URI.create("/api/actor-imports/" + read.id()))
+                .body(first(read));
+    }
+
+    @GetMapping("/{id}")
+    @Operation(summary = "One's own file with the lines that are wrong")
+    ImportJson.Read read(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
+        ActorImport read = find(id);
+        return json.of(read, imports.wrong(read, after, limit == null ? PageLimit.MAX : PageLimit.of(limit)));
+    }
+
+    @GetMapping("/{id}/similar")
+    @Operation(summary = "Good lines with nearly the name of an organisation of the register or of another line")
+    PageOf<ImportJson.Line> similar(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
+        ActorImport read = find(id);
+        return imports.similar(read, after, PageLimit.of(limit)).map(it -> json.line(read, it));
+    }
+
+    @GetMapping("/{id}/corrections")
+    @Operation(
+            summary =
+                    "Lines that say something else of a registered organisation than the register, field by field; they are"
+                            + " among the wrong ones, since they register nobody")
+    PageOf<FileCorrections.Corrected> corrections(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
+        return corrections.of(find(id), after, PageLimit.of(limit));
+    }
+
+    /** @param take what is taken over; everything if it is left out */
+    record SentCorrections(@Nullable List<FileCorrections.Taken> take) {}
+
+    @PostMapping("/{id}/corrections")
+    @Operation(summary = "Corrects the register by what these lines say; 409 if there is no such line any more")
+    ImportJson.Read correct(@PathVariable String id, @RequestBody(required = false) @Nullable SentCorrections sent) {
+        return first(corrections.take(find(id).id(), sent == null ? null : sent.take()));
+    }
+
+    @PostMapping("/{id}/confirm")
+    @Operation(
+            summary =
+                    "Registers all good lines, or none: 409 if one of them has been registered otherwise since, which the"
+                            + " file then says")
+    ImportJson.Read confirm(@PathVariable String id, @RequestBody(required = false) @Nullable SentConfirmation sent) {
+        return first(imports.confirm(find(id).id(), sent != null && Boolean.TRUE.equals(sent.leaveOutSimilar())));
+    }
+
+    @DeleteMapping("/{id}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    @Operation(summary = "Forgets what was read")
+    void discard(@PathVariable String id) {
+        imports.discard(find(id).id());
+    }
+
+    private ImportJson.Read first(ActorImport read) {
+        return json.of(read, imports.wrong(read, null, PageLimit.MAX));
+    }
+
+    private ActorImport find(String id) {
+        return imports.get(Ids.of(id, "problem.actor-import-not-found"));
+    }
+}

@@ -1,0 +1,96 @@
+package org.hito.organisation.sheet.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Locale;
+import org.hito.organisation.register.Organisations;
+import org.hito.organisation.register.RegisterFilter;
+import org.hito.organisation.register.web.AskedActors;
+import org.hito.organisation.sheet.ActorImports;
+import org.hito.organisation.sheet.FileToMend;
+import org.hito.organisation.sheet.RegisterExport;
+import org.hito.organisation.sheet.SheetFormat;
+import org.hito.platform.Ids;
+import org.springdoc.core.annotations.ParameterObject;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PathVariable;
+
+/** The register as a file with the filter of its page, and the file to fill in. */
+@Controller
+class SheetDownloads {
+
+    private final Organisations organisations;
+    private final RegisterExport export;
+    private final ActorImports imports;
+    private final FileToMend toMend;
+
+    SheetDownloads(Organisations organisations, RegisterExport export, ActorImports imports, FileToMend toMend) {
+        this.organisations = organisations;
+        this.export = export;
+        this.imports = imports;
+        this.toMend = toMend;
+    }
+
+    @GetMapping({"/actors.csv", "/api/actors.csv"})
+    @Operation(summary = "The register as CSV in UTF-8, in words that an import understands; filtered like the list")
+    void csv(@ParameterObject @ModelAttribute AskedActors asked, Locale locale, HttpServletResponse response)
+            throws IOException {
+        write(SheetFormat.CSV, asked, locale, response);
+    }
+
+    @GetMapping({"/actors.xlsx", "/api/actors.xlsx"})
+    @Operation(summary = "The register as a workbook, in words that an import understands; filtered like the list")
+    void xlsx(@ParameterObject @ModelAttribute AskedActors asked, Locale locale, HttpServletResponse response)
+            throws IOException {
+        write(SheetFormat.XLSX, asked, locale, response);
+    }
+
+    @GetMapping({"/actors/imports/template.csv", "/api/actor-imports/template.csv"})
+    @Operation(summary = "The columns that an import understands, as CSV")
+    void csvTemplate(Locale locale, HttpServletResponse response) throws IOException {
+        template(SheetFormat.CSV, locale, response);
+    }
+
+    @GetMapping({"/actors/imports/template.xlsx", "/api/actor-imports/template.xlsx"})
+    @Operation(summary = "The columns that an import understands, and on a second sheet the words for their cells")
+    void xlsxTemplate(Locale locale, HttpServletResponse response) throws IOException {
+        template(SheetFormat.XLSX, locale, response);
+    }
+
+    @GetMapping({"/actors/imports/{id}/to-mend.xlsx", "/api/actor-imports/{id}/to-mend.xlsx"})
+    @Operation(
+            summary =
+                    "The wrong lines of one's own file as a workbook: wrong cells are coloured, and the last column says how to"
+                            + " mend them. It is brought again as it is")
+    void toMend(@PathVariable String id, Locale locale, HttpServletResponse response) throws IOException {
+        byte[] content = toMend.of(imports.get(Ids.of(id, "problem.actor-import-not-found")), locale);
+        begun(SheetFormat.XLSX, "to-mend", response).write(content);
+    }
+
+    private void write(SheetFormat format, AskedActors asked, Locale locale, HttpServletResponse response)
+            throws IOException {
+        RegisterFilter filter = asked.filter();
+        organisations.exported(extension(format), asked.told());
+        export.write(format, filter, locale, begun(format, "actors", response));
+    }
+
+    private void template(SheetFormat format, Locale locale, HttpServletResponse response) throws IOException {
+        organisations.mustBeKept();
+        export.template(format, locale, begun(format, "template", response));
+    }
+
+    private static OutputStream begun(SheetFormat format, String name, HttpServletResponse response)
+            throws IOException {
+        response.setContentType(format.mediaType());
+        response.setHeader("Content-Disposition", "attachment; filename=\"" + name + "." + extension(format) + "\"");
+        return response.getOutputStream();
+    }
+
+    private static String extension(SheetFormat format) {
+        return format.name().toLowerCase(Locale.ROOT);
+    }
+}

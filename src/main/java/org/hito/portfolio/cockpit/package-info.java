@@ -1,5 +1,0 @@
-/** What a director of several initiatives looks at first: where each one is on its way, what slips, and what waits for whom. */
-@NullMarked
-package org.hito.portfolio.cockpit;
-
-import org.jspecify.annotations.NullMarked;

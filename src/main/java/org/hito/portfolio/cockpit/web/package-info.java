@@ -1,3 +1,0 @@
-/** The cockpit as a page and as data. */
-@org.jspecify.annotations.NullMarked
-package org.hito.portfolio.cockpit.web;

@@ -1,5 +1,0 @@
-/** The auditor's search and samples as pages, files and data. */
-@NullMarked
-package org.hito.portfolio.desk.web;
-
-import org.jspecify.annotations.NullMarked;

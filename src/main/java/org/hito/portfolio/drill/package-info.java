@@ -1,5 +1,0 @@
-/** What an initiative would lose if an institution left, told before it happens. Nothing here writes. */
-@NullMarked
-package org.hito.portfolio.drill;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Integrity checks and warnings as pages and in the REST API. */
-@NullMarked
-package org.hito.portfolio.integrity.web;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,0 @@
-/** The report on several initiatives, to download. */
-@org.jspecify.annotations.NullMarked
-package org.hito.portfolio.report.web;

@@ -1,4 +1,0 @@
-@NullMarked
-package org.hito.proof.web;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,0 @@
-/** The endpoint that tells how backups stand. */
-@org.jspecify.annotations.NullMarked
-package org.hito.upkeep.backup.web;

@@ -1,5 +1,0 @@
-/** Figures for Prometheus, on a port of their own that only this machine reaches. */
-@NullMarked
-package org.hito.upkeep.metrics;
-
-import org.jspecify.annotations.NullMarked;

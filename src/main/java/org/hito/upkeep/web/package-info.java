@@ -1,3 +1,0 @@
-/** Pages and endpoints for whoever runs Hito. */
-@org.jspecify.annotations.NullMarked
-package org.hito.upkeep.web;

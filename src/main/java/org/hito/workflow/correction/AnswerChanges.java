@@ -1,0 +1,56 @@
+package org.hito.workflow.correction;
+
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** What differs between two answers to one form: before and after side by side, by the path of each field. */
+public final class AnswerChanges {
+
+    private final ObjectNode found = JsonNodeFactory.instance.objectNode();
+
+    private AnswerChanges() {}
+
+    /** Empty where nothing differs; a row more or less is told by its fields. */
+    public static ObjectNode between(ObjectNode before, ObjectNode after) {
+        AnswerChanges changes = new AnswerChanges();
+        changes.look("", before, after);
+        return changes.found;
+    }
+
+    private void look(String path, @Nullable JsonNode before, @Nullable JsonNode after) {
+        if (before instanceof ObjectNode || after instanceof ObjectNode) {
+            Set<String> names = new LinkedHashSet<>(names(before));
+            names.addAll(names(after));
+            names.forEach(name -> look(
+                    path.isEmpty() ? name : path + "." + name,
+                    before == null ? null : before.get(name),
+                    after == null ? null : after.get(name)));
+        } else if (hasRows(before) || hasRows(after)) {
+            for (int i = 0; i < Math.max(size(before), size(after)); i++) {
+                look(path + "[" + i + "]", before == null ? null : before.get(i), after == null ? null : after.get(i));
+            }
+        } else if (!said(before).equals(said(after))) {
+            found.putObject(path).set("before", said(before)).set("after", said(after));
+        }
+    }
+
+    private static Set<String> names(@Nullable JsonNode node) {
+        return node == null ? Set.of() : new LinkedHashSet<>(node.propertyNames());
+    }
+
+    private static boolean hasRows(@Nullable JsonNode node) {
+        return node != null && node.isArray() && node.path(0).isObject();
+    }
+
+    private static int size(@Nullable JsonNode node) {
+        return node == null ? 0 : node.size();
+    }
+
+    private static JsonNode said(@Nullable JsonNode node) {
+        return node == null ? JsonNodeFactory.instance.nullNode() : node;
+    }
+}

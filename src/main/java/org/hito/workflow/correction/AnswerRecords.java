@@ -1,0 +1,154 @@
+package org.hito.workflow.correction;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.hito.audit.ErasedWords;
+import org.hito.audit.Stream;
+import org.hito.audit.TrailedRecords;
+import org.hito.audit.record.TrailedRows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Where the trail holds what steps were answered, by whom and when, and each correction of it. */
+@Component
+class AnswerRecords implements TrailedRecords {
+
+    private static final String ANSWER = "answer";
+    private static final String TASK = "task";
+    private static final String FORM = "form";
+    private static final String DATA = "data";
+    private static final String GROUNDS = "grounds";
+    private static final String BEFORE = "before";
+    private static final String SUBMITTED_AT = "submittedAt";
+
+    private static final String PAGE = "/initiatives/%s/dossier";
+
+    /** What belongs to no initiative is read in the history of the system. */
+    private static final String SYSTEM = "/audit/system";
+
+    private final TrailedRows rows;
+    private final JdbcClient jdbc;
+    private final JsonMapper json;
+
+    AnswerRecords(TrailedRows rows, JdbcClient jdbc, JsonMapper json) {
+        this.rows = rows;
+        this.jdbc = jdbc;
+        this.json = json;
+    }
+
+    @Override
+    public List<Kind> kinds() {
+        return List.of(
+                // what came with an initiative was answered by nobody here; of seats the trail keeps the answer
+                // elsewhere
+                new Kind(
+                                ANSWER,
+                                Set.of("task.submitted"),
+                                List.of(TASK),
+                                List.of(FORM, DATA, AUTHOR, SUBMITTED_AT),
+                                Match.EACH,
+                                new Answers(
+                                        """
+                                        SELECT initiative, task, form, data AS "data:json", author AS actor, at AS "submittedAt"
+                                        FROM inbox_entry WHERE grounds IS NULL AND (process <> 'brought-in' OR NOT EXISTS (
+                                          SELECT 1 FROM audit_entry a WHERE a.stream = 'initiative:' || initiative AND a.event = 'initiative.brought-in'))
+                                        """),
+                                AnswerRecords::read)
+                        .since(DATA, SUBMITTED_AT),
+                new Kind(
+                                ANSWER,
+                                Set.of("task.corrected"),
+                                List.of(TASK),
+                                List.of(FORM, GROUNDS, DATA, AUTHOR, SUBMITTED_AT),
+                                Match.EACH,
+                                new Answers(
+                                        """
+                                        SELECT * FROM (SELECT initiative, task, form, grounds, data, author AS actor, at AS "submittedAt",
+                                            lag(data) OVER (PARTITION BY initiative, task ORDER BY at, id) AS before
+                                          FROM inbox_entry e
+                                          WHERE EXISTS (SELECT 1 FROM inbox_entry c
+                                          WHERE c.business_key = e.business_key AND c.task = e.task AND c.grounds IS NOT NULL)) versions
+                                        WHERE grounds IS NOT NULL
+                                        """),
+                                AnswerRecords::read)
+                        .since(DATA, SUBMITTED_AT));
+    }
+
+    /** Words are erased from the text of an answer and from its entry by two programs, which need not agree on every letter. */
+    private static @Nullable Object read(String event, @Nullable Object value) {
+        return value instanceof Map<?, ?> && ErasedWords.areMarkedIn(value.toString()) ? UNTOLD : value;
+    }
+
+    private void compare(Map<String, @Nullable Object> answer) {
+        if (answer.containsKey(BEFORE)) {
+            String now = String.valueOf(answer.get(DATA));
+            try {
+                answer.put(
+                        DATA,
+                        json.convertValue(
+                                AnswerChanges.between(
+                                        (ObjectNode) json.readTree(String.valueOf(answer.get(BEFORE))),
+                                        (ObjectNode) json.readTree(now)),
+                                Object.class));
+            } catch (JacksonException | ClassCastException spoiled) {
+                answer.put(DATA, now);
+            }
+        }
+    }
+
+    /** Each on the page of the dossier that shows it. */
+    private final class Answers implements Rows {
+
+        private final Rows found;
+
+        Answers(String query) {
+            this.found = rows.of("/initiatives/{id}/dossier", "initiative", query, AnswerRecords.this::compare);
+        }
+
+        @Override
+        public List<Row> all() {
+            return found.all().stream().map(this::placed).toList();
+        }
+
+        private Row placed(Row row) {
+            return row.stream().equals(Stream.SYSTEM) ? new Row(row.stream(), row.ids(), row.values(), SYSTEM) : row;
+        }
+
+        @Override
+        public boolean areOn(String page) {
+            return found.areOn(page);
+        }
+
+        @Override
+        public List<Row> on(String page) {
+            return found.on(page);
+        }
+
+        @Override
+        public List<Row> of(Set<Stream> histories) {
+            return found.of(histories).stream().map(this::placed).toList();
+        }
+
+        @Override
+        public List<Row> of(Share share) {
+            return found.of(share).stream().map(this::placed).toList();
+        }
+
+        /** An answer that is gone was given to a task, which still knows its initiative. */
+        @Override
+        public @Nullable String page(Stream history, Map<String, String> named) {
+            return jdbc.sql("SELECT initiative::text FROM inbox_task WHERE id = ? AND initiative IS NOT NULL")
+                    .param(Objects.requireNonNull(named.get(TASK)))
+                    .query(String.class)
+                    .optional()
+                    .map(PAGE::formatted)
+                    .orElse(null);
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package org.hito.workflow.correction;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.audit.Stream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.platform.BadInput;
+import org.hito.platform.CurrentActor;
+import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.FormSubmission;
+import org.hito.workflow.task.HandleTask;
+import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.Topic;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Gives the form of a finished task again, with its answers, and keeps what was mended as its newest version. No token moves.
+ * Until when this may be is the rule of whoever owns the process.
+ */
+@Component
+public class CorrectForm {
+
+    private final MyTasks myTasks;
+    private final HandleTask handle;
+    private final FormEntries entries;
+    private final TaskForms forms;
+    private final CorrectionGrounds reason;
+    private final ApplicationEventPublisher events;
+    private final Trail trail;
+    private final CurrentActor currentActor;
+    private final JsonMapper json;
+    private final Clock clock;
+
+    CorrectForm(
+            MyTasks myTasks,
+            HandleTask handle,
+            FormEntries entries,
+            TaskForms forms,
+            CorrectionGrounds reason,
+            ApplicationEventPublisher events,
+            Trail trail,
+            CurrentActor currentActor,
+            JsonMapper json,
+            Clock clock) {
+        this.myTasks = myTasks;
+        this.handle = handle;
+        this.entries = entries;
+        this.forms = forms;
+        this.reason = reason;
+        this.events = events;
+        this.trail = trail;
+        this.currentActor = currentActor;
+        this.json = json;
+        this.clock = clock;
+    }
+
+    /** Of these tasks those that the acting person could do today, were they still open. */
+    public Set<String> mine(Collection<String> tasks) {
+        return myTasks.doable(tasks);
+    }
+
+    /** Whether all that followed from a form follows again from other answers. */
+    public boolean follows(String form) {
+        return forms.correctable(form);
+    }
+
+    /** The form with the answers that stand, asking for the reason too. */
+    public TaskForms.Handed handed(FormEntry entry) {
+        return handed(entry, handle.finished(entry.task()));
+    }
+
+    private TaskForms.Handed handed(FormEntry entry, HandleTask.Finished task) {
+        return reason.askedIn(task.handed()).on(new Topic(entry.initiative(), entry.id()));
+    }
+
+    /**
+     * Keeps the answers as the newest version; what followed from those before follows from them.
+     *
+     * @return the process definition by whose rules the step was done
+     */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public String execute(FormEntry before, ObjectNode sent) {
+        HandleTask.Finished task = handle.finished(before.task());
+        TaskForms.Handed handed = handed(before, task);
+        FormSubmission.Accepted accepted = forms.accept(task.row(), handed, sent);
+        String grounds = CorrectionGrounds.taken(accepted.data());
+        ObjectNode after = (ObjectNode) json.readTree(accepted.data().toString());
+        ObjectNode changes = AnswerChanges.between(before.data(), after);
+        if (changes.isEmpty()) {
+            throw new BadInput("problem.nothing-corrected");
+        }
+        forms.mustBeCorrectable(task.row(), handed, before.data(), after);
+        events.publishEvent(new AnswersCorrected(before, handed.schema(), after, grounds));
+        Map<String, Object> facts = forms.follow(task.row(), handed, after);
+        if (!facts.isEmpty()) {
+            throw new IllegalStateException("A gateway has read what " + before.form() + " answered");
+        }
+        UUID person = currentActor.person();
+        Instant now = later(before.at());
+        entries.correct(before, handed.form(), after, grounds, person, now);
+        trail.record(TrailEntry.of(
+                        before.initiative() == null ? Stream.SYSTEM : Stream.initiative(before.initiative()),
+                        "task.corrected")
+                .with("task", before.task())
+                .with("process", before.process())
+                .with("element", task.row().element())
+                .with("definition", before.element())
+                .with("form", before.form())
+                .with("grounds", grounds)
+                .with("data", changes)
+                .with("submittedAt", now.toString())
+                .reference(handed.form().reference())
+                .evidence(accepted.evidence()));
+        return task.row().processDefinition();
+    }
+
+    /** The newest version counts, also where two come within one tick of the clock. */
+    private Instant later(Instant before) {
+        Instant next = before.plus(Duration.ofNanos(1_000));
+        Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
+        return now.isBefore(next) ? next : now;
+    }
+}

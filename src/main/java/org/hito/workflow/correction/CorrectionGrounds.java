@@ -1,0 +1,34 @@
+package org.hito.workflow.correction;
+
+import org.hito.form.FormSchema.AskedBeside;
+import org.hito.workflow.task.TaskForms;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The reason for a correction: asked for in the form itself, and no answer of it. */
+@Component
+public class CorrectionGrounds {
+
+    private static final String KEY = "correctionGrounds";
+
+    private final MessageSource messages;
+
+    CorrectionGrounds(MessageSource messages) {
+        this.messages = messages;
+    }
+
+    public TaskForms.Handed askedIn(TaskForms.Handed handed) {
+        return handed.asking(new AskedBeside(KEY, text("part"), text("label"), text("help")));
+    }
+
+    /** Takes the reason out of the answers. */
+    public static String taken(ObjectNode answers) {
+        return answers.remove(KEY).asString();
+    }
+
+    private String text(String key) {
+        return messages.getMessage("inbox.correction." + key, null, LocaleContextHolder.getLocale());
+    }
+}

@@ -1,0 +1,169 @@
+package org.hito.workflow.engine;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import org.camunda.bpm.dmn.engine.DmnDecision;
+import org.camunda.bpm.dmn.engine.DmnEngine;
+import org.camunda.bpm.dmn.engine.delegate.DmnDecisionTableEvaluationEvent;
+import org.camunda.bpm.dmn.engine.delegate.DmnEvaluatedDecisionRule;
+import org.camunda.bpm.dmn.engine.impl.DefaultDmnEngineConfiguration;
+import org.camunda.bpm.dmn.engine.impl.DmnDecisionTableImpl;
+import org.camunda.bpm.dmn.engine.impl.DmnDecisionTableInputImpl;
+import org.camunda.bpm.dmn.engine.impl.DmnDecisionTableOutputImpl;
+import org.camunda.bpm.dmn.engine.impl.DmnDecisionTableRuleImpl;
+import org.camunda.bpm.dmn.engine.impl.DmnExpressionImpl;
+import org.camunda.bpm.engine.RepositoryService;
+import org.camunda.bpm.engine.repository.DecisionDefinition;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.util.ConcurrentLruCache;
+
+/** Evaluates with a listener of its own, because the engine's own result does not name the rows that applied. */
+@Component
+class CamundaDecisions implements Decisions {
+
+    private static final int LATELY = 2_000;
+
+    private static final Pattern OF_THE_MOMENT = Pattern.compile("\\b(now|today)\\s*\\(");
+
+    /** @param timeless whether it says the same tomorrow */
+    private record Known(DmnDecision table, boolean timeless) {}
+
+    private record Asked(Known decision, Map<String, Object> inputs) {}
+
+    private final RepositoryService repository;
+    private final ThreadLocal<List<Row>> applied = new ThreadLocal<>();
+    private final Map<String, Known> parsed = new ConcurrentHashMap<>();
+    private final DmnEngine engine;
+
+    /** Tables say the same of the same inputs, and pages ask for the same again and again. */
+    private final ConcurrentLruCache<Asked, List<Row>> said = new ConcurrentLruCache<>(LATELY, this::rows);
+
+    CamundaDecisions(RepositoryService repository) {
+        this.repository = repository;
+        DefaultDmnEngineConfiguration configuration = new DefaultDmnEngineConfiguration();
+        configuration.setCustomPostDecisionTableEvaluationListeners(List.of(this::evaluated));
+        this.engine = configuration.buildEngine();
+    }
+
+    @Override
+    public Evaluation evaluate(String processDefinitionId, String decision, Map<String, Object> inputs) {
+        DecisionDefinition definition = repository
+                .createDecisionDefinitionQuery()
+                .deploymentId(
+                        repository.getProcessDefinition(processDefinitionId).getDeploymentId())
+                .decisionDefinitionKey(decision)
+                .singleResult();
+        if (definition == null) {
+            throw new IllegalStateException("No decision " + decision + " was deployed with " + processDefinitionId);
+        }
+        return evaluate(definition, inputs);
+    }
+
+    @Override
+    public Table latest(String decision) {
+        DecisionDefinition definition = repository
+                .createDecisionDefinitionQuery()
+                .decisionDefinitionKey(decision)
+                .latestVersion()
+                .singleResult();
+        return inputs -> evaluate(definition, inputs);
+    }
+
+    @Override
+    public List<Rule> rules(String decision, int version) {
+        DecisionDefinition definition = repository
+                .createDecisionDefinitionQuery()
+                .decisionDefinitionKey(decision)
+                .decisionDefinitionVersion(version)
+                .singleResult();
+        return definition != null && known(definition).table.getDecisionLogic() instanceof DmnDecisionTableImpl table
+                ? table.getRules().stream().map(it -> rule(table, it)).toList()
+                : List.of();
+    }
+
+    private static Rule rule(DmnDecisionTableImpl table, DmnDecisionTableRuleImpl rule) {
+        Map<String, String> cells = new LinkedHashMap<>();
+        for (int i = 0; i < table.getInputs().size(); i++) {
+            DmnDecisionTableInputImpl column = table.getInputs().get(i);
+            add(cells, column.getName(), column.getId(), rule.getConditions().get(i));
+        }
+        for (int i = 0; i < table.getOutputs().size(); i++) {
+            DmnDecisionTableOutputImpl column = table.getOutputs().get(i);
+            add(
+                    cells,
+                    column.getName(),
+                    column.getOutputName(),
+                    rule.getConclusions().get(i));
+        }
+        return new Rule(rule.getId(), Collections.unmodifiableMap(cells));
+    }
+
+    /** @param key stands for a column without a heading */
+    private static void add(Map<String, String> cells, @Nullable String heading, String key, DmnExpressionImpl cell) {
+        if (cell.getExpression() != null && !cell.getExpression().isBlank()) {
+            cells.merge(heading == null ? key : heading, cell.getExpression(), (one, other) -> one + ", " + other);
+        }
+    }
+
+    private Known known(DecisionDefinition definition) {
+        return parsed.computeIfAbsent(definition.getId(), id -> parse(id, definition.getKey()));
+    }
+
+    private Evaluation evaluate(DecisionDefinition definition, Map<String, Object> inputs) {
+        Known known = known(definition);
+        Asked asked = new Asked(known, Collections.unmodifiableMap(new LinkedHashMap<>(inputs)));
+        return new Evaluation(
+                definition.getKey(),
+                definition.getVersion(),
+                asked.inputs,
+                known.timeless ? said.get(asked) : rows(asked));
+    }
+
+    private List<Row> rows(Asked asked) {
+        try {
+            engine.evaluateDecisionTable(asked.decision.table, asked.inputs);
+            List<Row> rows = applied.get();
+            return rows == null ? List.of() : List.copyOf(rows);
+        } finally {
+            applied.remove();
+        }
+    }
+
+    private Known parse(String definition, String decision) {
+        try (InputStream stream = repository.getDecisionModel(definition)) {
+            byte[] model = stream.readAllBytes();
+            return new Known(
+                    engine.parseDecision(decision, new ByteArrayInputStream(model)),
+                    isTimeless(new String(model, StandardCharsets.UTF_8)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static boolean isTimeless(String model) {
+        return !OF_THE_MOMENT.matcher(model).find();
+    }
+
+    private void evaluated(DmnDecisionTableEvaluationEvent event) {
+        List<Row> rows = new ArrayList<>();
+        for (DmnEvaluatedDecisionRule rule : event.getMatchingRules()) {
+            Map<String, @Nullable Object> outputs = new LinkedHashMap<>();
+            rule.getOutputEntries()
+                    .forEach((name, output) ->
+                            outputs.put(name, output.getValue().getValue()));
+            rows.add(new Row(rule.getId(), Collections.unmodifiableMap(outputs)));
+        }
+        applied.set(rows);
+    }
+}

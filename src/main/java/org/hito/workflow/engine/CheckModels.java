@@ -1,0 +1,35 @@
+package org.hito.workflow.engine;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.hito.workflow.region.ModelFault;
+import org.hito.workflow.region.RegionFolder;
+import org.hito.workflow.region.RegionModels;
+
+/** {@code java -jar hito.jar check-models FOLDER}: says what a start with that folder would say, without database or server. */
+public final class CheckModels {
+
+    private CheckModels() {}
+
+    /** Prints each fault, and returns whether there is none. */
+    public static boolean usable(Path path, PrintStream out) {
+        RegionFolder folder = RegionFolder.read(path);
+        List<ModelFault> faults = new ArrayList<>(folder.faults());
+        try {
+            faults.addAll(new RegionModels(ModelDeployment.models(), folder.files()).faults());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        faults.forEach(out::println);
+        out.println(
+                faults.isEmpty()
+                        ? folder.files().size() + " files, all of them can be used: start Hito with --hito.models-dir="
+                                + path
+                        : faults.size() + " to mend");
+        return faults.isEmpty();
+    }
+}

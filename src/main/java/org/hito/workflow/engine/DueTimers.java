@@ -1,0 +1,66 @@
+package org.hito.workflow.engine;
+
+import java.util.Date;
+import java.util.List;
+import org.camunda.bpm.engine.impl.context.Context;
+import org.camunda.bpm.engine.impl.interceptor.CommandContext;
+import org.camunda.bpm.engine.impl.jobexecutor.JobHandler;
+import org.camunda.bpm.engine.impl.jobexecutor.TimerCatchIntermediateEventJobHandler;
+import org.camunda.bpm.engine.impl.jobexecutor.TimerDeclarationImpl;
+import org.camunda.bpm.engine.impl.jobexecutor.TimerExecuteNestedActivityJobHandler;
+import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.camunda.bpm.engine.impl.persistence.entity.TimerEntity;
+import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
+import org.camunda.bpm.engine.impl.util.ClockUtil;
+
+/**
+ * Timers that ask once more for their date before they close anything: what the engine keeps is a copy, and the aggregate that the
+ * model asks has the date itself. Cycles have none, and whoever runs a job by hand wants it now.
+ */
+final class DueTimers {
+
+    private DueTimers() {}
+
+    @SuppressWarnings("rawtypes")
+    static List<JobHandler> handlers() {
+        return List.of(new AtBoundary(), new OnTheWay());
+    }
+
+    private static void mustBeDue(String element, ExecutionEntity execution, CommandContext context) {
+        if (Context.getJobExecutorContext() == null
+                || !(context.getCurrentJob() instanceof TimerEntity timer)
+                || timer.getRepeat() != null) {
+            return;
+        }
+        ActivityImpl activity = execution.getProcessDefinition().findActivity(element);
+        TimerDeclarationImpl declared = TimerDeclarationImpl.getDeclarationsForScope(activity.getEventScope())
+                .get(element);
+        if (declared != null) {
+            declared.resolveAndSetDuedate(execution, timer, false);
+            Date due = timer.getDuedate();
+            if (due.after(ClockUtil.getCurrentTime())) {
+                throw new NotYetDue(due);
+            }
+        }
+    }
+
+    private static class AtBoundary extends TimerExecuteNestedActivityJobHandler {
+
+        @Override
+        public void execute(
+                TimerJobConfiguration timer, ExecutionEntity execution, CommandContext context, String tenant) {
+            mustBeDue(timer.getTimerElementKey(), execution, context);
+            super.execute(timer, execution, context, tenant);
+        }
+    }
+
+    private static class OnTheWay extends TimerCatchIntermediateEventJobHandler {
+
+        @Override
+        public void execute(
+                TimerJobConfiguration timer, ExecutionEntity execution, CommandContext context, String tenant) {
+            mustBeDue(timer.getTimerElementKey(), execution, context);
+            super.execute(timer, execution, context, tenant);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package org.hito.workflow.engine;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.ibatis.session.Configuration;
+import org.camunda.bpm.engine.ProcessEngineConfiguration;
+import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.camunda.bpm.engine.impl.interceptor.CommandInterceptor;
+import org.camunda.bpm.engine.impl.persistence.StrongUuidGenerator;
+import org.camunda.bpm.engine.impl.persistence.entity.ProcessDefinitionManager;
+import org.camunda.bpm.engine.impl.persistence.entity.TaskManager;
+import org.camunda.bpm.engine.spring.SpringProcessEngineConfiguration;
+import org.camunda.bpm.spring.boot.starter.configuration.Ordering;
+import org.camunda.bpm.spring.boot.starter.configuration.impl.AbstractCamundaConfiguration;
+import org.hito.audit.Trail;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+
+/** How the engine runs, as far as {@code application.yaml} has no setting for it: few tables, few doors, patient retries. */
+@Component
+@Order(Ordering.DEFAULT_ORDER + 1)
+class EngineSettings extends AbstractCamundaConfiguration {
+
+    private final ListableBeanFactory beans;
+
+    EngineSettings(ListableBeanFactory beans) {
+        this.beans = beans;
+    }
+
+    @Override
+    public void preInit(SpringProcessEngineConfiguration engine) {
+        parts(engine);
+        history(engine);
+        doors(engine);
+        jobs(engine);
+    }
+
+    @Override
+    public void postInit(SpringProcessEngineConfiguration engine) {
+        ModelReader.giveTo(engine);
+        releaseSqlFragments(engine.getSqlSessionFactory().getConfiguration());
+    }
+
+    /** The shared SQL fragments keep whole XML documents in memory, and are not needed once all statements are built. */
+    private static void releaseSqlFragments(Configuration statements) {
+        statements.getMappedStatementNames();
+        statements.getSqlFragments().clear();
+    }
+
+    private static void parts(ProcessEngineConfigurationImpl engine) {
+        engine.setIdGenerator(new StrongUuidGenerator());
+        engine.setCmmnEnabled(false);
+        engine.setDmnEnabled(true);
+        engine.setStandaloneTasksEnabled(false);
+        engine.setCustomSessionFactories(List.of(
+                ManagerInstead.of(TaskManager.class, PlainTasks::new),
+                ManagerInstead.of(ProcessDefinitionManager.class, KnownDefinitions::new)));
+        engine.setTaskMetricsEnabled(false);
+        engine.setTenantCheckEnabled(false);
+        engine.setAuthorizationEnabled(false);
+    }
+
+    private void history(ProcessEngineConfigurationImpl engine) {
+        engine.setCustomHistoryLevels(List.of(new HistoryOfSteps()));
+        engine.setHistory(HistoryOfSteps.NAME);
+        engine.setHistoryEventHandler(new WrittenSteps(() -> beans.getBean(Trail.EngineHistory.class)));
+        engine.setHistoryEventProducer(new EventsOfSteps());
+        engine.setEnforceHistoryTimeToLive(true);
+        // nothing goes before EndedProcesses has taken over what is read of it, and so no day of removal is written
+        // either
+        engine.setHistoryCleanupEnabled(false);
+        engine.setHistoryCleanupStrategy(ProcessEngineConfiguration.HISTORY_CLEANUP_STRATEGY_END_TIME_BASED);
+        engine.setHistoryRemovalTimeStrategy(ProcessEngineConfiguration.HISTORY_REMOVAL_TIME_STRATEGY_NONE);
+    }
+
+    /** Whoever can deploy a model must not be able to call what it likes. */
+    private void doors(SpringProcessEngineConfiguration engine) {
+        engine.setBeans(new ModelBeans(beans));
+        engine.setEnableExpressionsInAdhocQueries(false);
+        engine.setEnableExpressionsInStoredQueries(false);
+        engine.setEnableXxeProcessing(false);
+        engine.setJavaSerializationFormatEnabled(false);
+        engine.setEnableFetchScriptEngineFromProcessApplication(false);
+        engine.setScriptEngineResolver(new NoScripts());
+        List<CommandInterceptor> interceptors = new ArrayList<>(List.of(new QueryGuard()));
+        if (engine.getCustomPreCommandInterceptorsTxRequired() != null) {
+            interceptors.addAll(engine.getCustomPreCommandInterceptorsTxRequired());
+        }
+        engine.setCustomPreCommandInterceptorsTxRequired(interceptors);
+    }
+
+    private void jobs(ProcessEngineConfigurationImpl engine) {
+        engine.setCustomJobHandlers(DueTimers.handlers());
+        engine.setFailedJobCommandFactory(new JobFailures());
+        engine.setCustomIncidentHandlers(List.of(new JobIncidents(beans.getBeanProvider(Trail.class))));
+        engine.setFailedJobRetryTimeCycle("PT10S,PT1M,PT10M,PT1H");
+        engine.setJobExecutorAcquireByDueDate(true);
+    }
+}

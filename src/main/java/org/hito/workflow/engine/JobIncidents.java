@@ -1,0 +1,34 @@
+package org.hito.workflow.engine;
+
+import org.camunda.bpm.engine.impl.incident.DefaultIncidentHandler;
+import org.camunda.bpm.engine.impl.incident.IncidentContext;
+import org.camunda.bpm.engine.runtime.Incident;
+import org.hito.audit.Stream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+
+/** Puts on record that a step was tried for the last time; {@link StuckJobs} tells who hangs on it. */
+class JobIncidents extends DefaultIncidentHandler {
+
+    private static final Logger LOG = LoggerFactory.getLogger(JobIncidents.class);
+
+    private final ObjectProvider<Trail> trail;
+
+    JobIncidents(ObjectProvider<Trail> trail) {
+        super(Incident.FAILED_JOB_HANDLER_TYPE);
+        this.trail = trail;
+    }
+
+    @Override
+    public Incident handleIncident(IncidentContext context, String message) {
+        LOG.error("{} has failed for the last time and waits at /incidents: {}", context.getActivityId(), message);
+        trail.getObject()
+                .record(TrailEntry.of(Stream.SYSTEM, "job.stuck")
+                        .with("element", context.getActivityId())
+                        .with("job", context.getConfiguration()));
+        return super.handleIncident(context, message);
+    }
+}

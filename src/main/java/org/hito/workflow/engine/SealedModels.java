@@ -1,0 +1,248 @@
+package org.hito.workflow.engine;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import org.hito.audit.Difference;
+import org.hito.audit.Stream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.audit.TrailedRecords;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Where the trail holds what forms, models and decision tables are, each version by its SHA-256. Earlier versions of Hito entered one hash for
+ * all that was deployed together: what still has it is sealed piece by piece at the next start.
+ */
+@Component
+class SealedModels implements TrailedRecords {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SealedModels.class);
+
+    static final String SEALED = "model.sealed";
+
+    private static final String MODEL = "model";
+    private static final String MODELS = "models";
+    private static final String DEPLOYMENT = "deployment";
+    private static final String SHA256 = "sha256";
+    private static final String PAGE = "/versions";
+    private static final String ONE = PAGE + "?of=";
+
+    /** What entries name by key and version, as {@link DeployedSources} finds it. */
+    private static final String STANDING =
+            """
+            SELECT d.deployment_id_ AS deployment, d.key_ || ':' || d.version_ AS model, encode(sha256(b.bytes_), 'hex') AS sha256
+            FROM (SELECT key_, version_, deployment_id_, resource_name_ FROM act_re_procdef
+              UNION ALL SELECT key_, version_, deployment_id_, resource_name_ FROM act_re_decision_def
+              UNION ALL SELECT key_, version_, deployment_id_, resource_name_ FROM act_re_camformdef) d
+            JOIN act_re_deployment p ON p.id_ = d.deployment_id_ AND p.name_ = :name
+            LEFT JOIN act_ge_bytearray b ON b.deployment_id_ = d.deployment_id_ AND b.name_ = d.resource_name_
+            WHERE CAST(:key AS text) IS NULL OR d.key_ = :key
+            """;
+
+    /** By the rule of {@link ModelDeployment}. */
+    private static final String TOGETHER =
+            """
+            SELECT p.id_, p.source_, encode(sha256(string_agg(
+              convert_to(b.name_ || E'\\n' || length(b.bytes_) || E'\\n', 'UTF8') || b.bytes_, ''::bytea ORDER BY b.name_ COLLATE "C")), 'hex') AS sha256
+            FROM act_re_deployment p LEFT JOIN act_ge_bytearray b ON b.deployment_id_ = p.id_
+            WHERE p.name_ = :name AND p.id_ <> ALL (:but) GROUP BY p.id_, p.source_, p.deploy_time_ ORDER BY p.deploy_time_, p.id_
+            """;
+
+    private final JdbcClient jdbc;
+    private final Trail trail;
+    private final TransactionTemplate transaction;
+    private final JsonMapper json;
+
+    SealedModels(JdbcClient jdbc, Trail trail, TransactionTemplate transaction, JsonMapper json) {
+        this.jdbc = jdbc;
+        this.trail = trail;
+        this.transaction = transaction;
+        this.json = json;
+    }
+
+    /** @param seq of the entry that says it */
+    private record Told(String sha256, long seq, String deployment) {}
+
+    /** @param said by the engine's own table, when it was deployed */
+    private record Whole(String deployment, @Nullable String said, @Nullable String sha256) {}
+
+    /** What the trail says of versions, and of which deployments. */
+    private record Sealed(Map<String, Told> models, List<String> deployments) {}
+
+    /** Seals whatever was deployed and is still what it was then. */
+    void seal() {
+        transaction.executeWithoutResult(status -> {
+            Map<String, Told> together = together();
+            List<Whole> whole = whole(sealed(null).deployments).stream()
+                    .filter(it -> it.sha256 != null && together.containsKey(it.sha256))
+                    .toList();
+            if (!whole.isEmpty()) {
+                Map<String, Map<String, String>> models = standing(null);
+                whole.forEach(it -> seal(it.deployment, models.getOrDefault(it.deployment, Map.of())));
+            }
+        });
+    }
+
+    private void seal(String deployment, Map<String, String> models) {
+        trail.record(TrailEntry.of(Stream.MODELS, SEALED)
+                .with("count", models.size())
+                .with(DEPLOYMENT, deployment)
+                .with(MODELS, models));
+    }
+
+    @Override
+    public List<Kind> kinds() {
+        return List.of();
+    }
+
+    @Override
+    public List<Difference> others(@Nullable String page) {
+        if (PAGE.equals(page)) {
+            List<String> sealed = sealed("").deployments;
+            return together(sealed, sealed);
+        }
+        if (page != null && !page.startsWith(ONE)) {
+            return List.of();
+        }
+        String asked = page == null ? null : page.substring(ONE.length());
+        Sealed sealed = sealed(asked);
+        List<Difference> found = new ArrayList<>();
+        Set<String> told = new HashSet<>();
+        Map<String, String> standing = new LinkedHashMap<>();
+        standing(asked).values().forEach(standing::putAll);
+        sealed.models.forEach((model, entry) -> {
+            String now = standing.get(model);
+            if (!entry.sha256.equals(now)) {
+                told.add(entry.deployment);
+                found.add(new Difference(
+                        MODEL,
+                        Map.of(MODEL, model),
+                        SHA256,
+                        named(model, entry.sha256),
+                        now == null ? null : named(model, now),
+                        Stream.MODELS.name(),
+                        entry.seq,
+                        ONE + model));
+            }
+        });
+        if (page == null) {
+            found.addAll(together(told, sealed.deployments));
+        }
+        return found;
+    }
+
+    /**
+     * What was deployed together and is not what was entered then, of which no single version can be told.
+     *
+     * @param told deployments that are left out, as one of their versions says more
+     */
+    private List<Difference> together(Collection<String> told, Collection<String> sealed) {
+        Map<String, Told> together = together();
+        return whole(told).stream()
+                .filter(it -> it.sha256 == null || !together.containsKey(it.sha256))
+                .map(it -> {
+                    Told entry = it.said == null ? null : together.get(it.said);
+                    return new Difference(
+                            MODEL,
+                            Map.of(DEPLOYMENT, it.deployment),
+                            SHA256,
+                            entry == null ? null : entry.sha256,
+                            it.sha256,
+                            Stream.SYSTEM.name(),
+                            entry == null ? 0 : entry.seq,
+                            sealed.contains(it.deployment) ? null : PAGE);
+                })
+                .toList();
+    }
+
+    /** So that both values tell which version they are of. */
+    private String named(String model, String sha256) {
+        return json.writeValueAsString(Map.of(model, sha256));
+    }
+
+    /** @param asked key and version, or null for all */
+    private Sealed sealed(@Nullable String asked) {
+        Map<String, Told> models = new TreeMap<>();
+        List<String> deployments = new ArrayList<>();
+        told(Stream.MODELS, SEALED, (seq, data) -> {
+            deployments.add(data.path(DEPLOYMENT).asString(""));
+            data.path(MODELS).properties().forEach(it -> {
+                if (asked == null || asked.equals(it.getKey())) {
+                    models.put(
+                            it.getKey(),
+                            new Told(
+                                    it.getValue().asString(""),
+                                    seq,
+                                    data.path(DEPLOYMENT).asString("")));
+                }
+            });
+        });
+        return new Sealed(models, deployments);
+    }
+
+    /** Hashes of all that was ever deployed together. */
+    private Map<String, Told> together() {
+        Map<String, Told> all = new HashMap<>();
+        told(Stream.SYSTEM, "model.deployed", (seq, data) -> {
+            String sha256 = data.path(SHA256).asString("");
+            all.put(sha256, new Told(sha256, seq, ""));
+        });
+        return all;
+    }
+
+    /** An entry that somebody has spoilt says nothing; it is named with its history. */
+    private void told(Stream stream, String event, BiConsumer<Long, JsonNode> reader) {
+        jdbc.sql(
+                        """
+                        SELECT e.seq, v.data FROM audit_entry e JOIN audit_value v USING (stream, seq)
+                        WHERE e.stream = ? AND e.event = ? ORDER BY e.seq
+                        """)
+                .params(stream.name(), event)
+                .query(row -> {
+                    try {
+                        reader.accept(row.getLong(1), json.readTree(row.getString(2)));
+                    } catch (JacksonException spoiled) {
+                        LOG.warn("Entry {} of {} cannot be read", row.getLong(1), stream.name());
+                    }
+                });
+    }
+
+    /** By deployment, SHA-256 by key and version; nothing where the file is gone. */
+    private Map<String, Map<String, String>> standing(@Nullable String asked) {
+        Map<String, Map<String, String>> found = new HashMap<>();
+        jdbc.sql(STANDING)
+                .param("name", ModelDeployment.NAME)
+                .param("key", asked == null ? null : asked.replaceFirst(":[^:]*$", ""))
+                .query(row -> {
+                    found.computeIfAbsent(row.getString(DEPLOYMENT), it -> new HashMap<>())
+                            .put(row.getString(MODEL), Objects.requireNonNullElse(row.getString(SHA256), ""));
+                });
+        return found;
+    }
+
+    /** @param but deployments that are not asked for */
+    private List<Whole> whole(Collection<String> but) {
+        return jdbc.sql(TOGETHER)
+                .param("name", ModelDeployment.NAME)
+                .param("but", but.toArray(String[]::new))
+                .query((row, n) -> new Whole(row.getString(1), row.getString(2), row.getString(3)))
+                .list();
+    }
+}

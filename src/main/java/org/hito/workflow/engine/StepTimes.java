@@ -1,0 +1,158 @@
+package org.hito.workflow.engine;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** How long processes stayed at each of their steps, and how many stand there now. */
+@Component
+public class StepTimes {
+
+    /**
+     * Only at these anything is awaited; all others are passed at once, and so is an event behind a gateway at which it was awaited.
+     * What was cancelled tells nothing about how long it takes; the engine calls such a gateway cancelled by its event. Indexes
+     * {@code engine_awaited} and {@code engine_kept_awaited} have the same condition.
+     */
+    private static final String AWAITED =
+            """
+             FROM engine_step a WHERE a.key = :process
+               AND (a.type IN ('userTask', 'callActivity', 'receiveTask') AND (a.gone IS NULL OR a.state <> 2)
+                 OR a.type = 'eventBasedGateway'
+                 OR a.type IN ('intermediateTimer', 'intermediateMessageCatch')
+                   AND (a.gone IS NULL OR a.state <> 2 AND a.gone > a.reached + interval '1 second'))
+            """;
+
+    private static final String OF_KEYS =
+            """
+             AND a.process = ANY (ARRAY(SELECT id FROM engine_process WHERE root = ANY (ARRAY(
+               SELECT id FROM engine_process WHERE about = ANY (:keys) AND caller IS NULL))))
+            """;
+
+    /** Of each step of a model those that can be among the longest of all, each found by its index; of equally long ones any will do. */
+    private static final String LONGEST_OF_EACH =
+            """
+             FROM (
+               WITH RECURSIVE step (element) AS (
+                 (SELECT a.element %1$s%2$s ORDER BY a.element LIMIT 1)
+                 UNION ALL
+                 SELECT (SELECT a.element %1$s%2$s AND a.element > step.element ORDER BY a.element LIMIT 1) FROM step WHERE step.element IS NOT NULL)
+               SELECT stay.* FROM step CROSS JOIN LATERAL (
+                 (SELECT a.* %1$s AND a.element = step.element AND (a.gone - a.reached) IS NOT NULL
+                   ORDER BY (a.gone - a.reached) DESC LIMIT :limit)
+                 UNION ALL
+                 (SELECT a.* %1$s AND a.element = step.element AND (a.gone - a.reached) IS NULL
+                   ORDER BY a.reached, a.id LIMIT :limit)) stay) a
+            """;
+
+    /** Looks up the life of each of the few that are shown; a join would read all processes of an earlier day. */
+    private static final String LONGEST =
+            """
+            WITH a AS MATERIALIZED (SELECT a.* %1$s %2$s),
+              p AS MATERIALIZED (SELECT id, root FROM engine_process WHERE id = ANY (ARRAY(SELECT process FROM a))),
+              root AS MATERIALIZED (SELECT id, key, about FROM engine_process WHERE id = ANY (ARRAY(SELECT root FROM p)))
+            SELECT a.element, a.process, root.key AS root, root.about AS key, a.reached, a.gone
+            FROM a JOIN p ON p.id = a.process JOIN root ON root.id = p.root %2$s
+            """;
+
+    private static final String LONGEST_FIRST = "ORDER BY coalesce(a.gone, :now) - a.reached DESC, a.id LIMIT :limit";
+
+    private static final String OF_STEP = " AND a.element = :element";
+
+    /**
+     * @param left how often the step was left
+     * @param median of those, or null where there is none
+     * @param waiting how often something stands there now
+     * @param since when the oldest of those was reached
+     */
+    public record Taken(
+            String element,
+            int left,
+            @Nullable Duration median,
+            @Nullable Duration longest,
+            int waiting,
+            @Nullable Instant since) {}
+
+    /**
+     * One time at a step.
+     *
+     * @param process instance that was there
+     * @param root process of the whole life, and its key
+     */
+    public record Stay(
+            String element, String process, String root, @Nullable String key, Instant from, @Nullable Instant until) {}
+
+    private final JdbcClient jdbc;
+
+    StepTimes(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** @param keys of whole lives, or null for all that ever ran */
+    public List<Taken> of(String process, @Nullable Collection<String> keys) {
+        return asked(
+                        """
+                        SELECT a.element, count(a.gone) AS gone, count(*) - count(a.gone) AS waiting,
+                          percentile_cont(0.5) WITHIN GROUP (ORDER BY extract(epoch FROM a.gone - a.reached)) AS median,
+                          max(extract(epoch FROM a.gone - a.reached)) AS longest,
+                          min(a.reached) FILTER (WHERE a.gone IS NULL) AS since
+                        """
+                                + AWAITED
+                                + (keys == null ? "" : OF_KEYS)
+                                + " GROUP BY a.element ORDER BY a.element",
+                        process,
+                        keys)
+                .query((row, n) -> new Taken(
+                        row.getString("element"),
+                        row.getInt("gone"),
+                        seconds(row, "median"),
+                        seconds(row, "longest"),
+                        row.getInt("waiting"),
+                        instant(row, "since")))
+                .list();
+    }
+
+    /** The longest ones, with what waits now counted until the given moment. */
+    public List<Stay> longest(
+            String process, @Nullable String element, @Nullable Collection<String> keys, Instant now, int limit) {
+        String ofStep = element == null ? "" : OF_STEP;
+        var asked = asked(
+                        LONGEST.formatted(
+                                keys == null ? LONGEST_OF_EACH.formatted(AWAITED, ofStep) : AWAITED + OF_KEYS + ofStep,
+                                LONGEST_FIRST),
+                        process,
+                        keys)
+                .param("now", Timestamp.from(now))
+                .param("limit", limit);
+        return (element == null ? asked : asked.param("element", element))
+                .query((row, n) -> new Stay(
+                        row.getString("element"),
+                        row.getString("process"),
+                        row.getString("root"),
+                        row.getString("key"),
+                        row.getTimestamp("reached").toInstant(),
+                        instant(row, "gone")))
+                .list();
+    }
+
+    private JdbcClient.StatementSpec asked(String sql, String process, @Nullable Collection<String> keys) {
+        var asked = jdbc.sql(sql).param("process", process);
+        return keys == null ? asked : asked.param("keys", keys.toArray(String[]::new));
+    }
+
+    private static @Nullable Duration seconds(ResultSet row, String column) throws SQLException {
+        double seconds = row.getDouble(column);
+        return row.wasNull() ? null : Duration.ofSeconds(Math.round(seconds));
+    }
+
+    private static @Nullable Instant instant(ResultSet row, String column) throws SQLException {
+        Timestamp at = row.getTimestamp(column);
+        return at == null ? null : at.toInstant();
+    }
+}

@@ -1,0 +1,41 @@
+package org.hito.workflow.engine.web;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import org.hito.platform.NotFound;
+import org.hito.workflow.engine.Models;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.CacheControl;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.util.DigestUtils;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Any signed-in person may read any model: it holds no data of an initiative. */
+@RestController
+class ModelApi {
+
+    private final Models models;
+
+    ModelApi(Models models) {
+        this.models = models;
+    }
+
+    @GetMapping({"/api/models/{definitionId}", "/models/{definitionId}"})
+    ResponseEntity<String> xml(
+            @PathVariable String definitionId,
+            @RequestParam(required = false) @Nullable Integer version,
+            Locale locale) {
+        String xml = (version == null ? models.xml(definitionId, locale) : models.xml(definitionId, version, locale))
+                .orElseThrow(() -> new NotFound("problem.model-not-found"));
+        return ResponseEntity.ok()
+                // a reader meets the same diagram again and again; a weak mark, for a strong one forbids to compress
+                .cacheControl(CacheControl.noCache().cachePrivate())
+                .eTag("W/\"" + DigestUtils.md5DigestAsHex(xml.getBytes(StandardCharsets.UTF_8)) + "\"")
+                .contentType(new MediaType(MediaType.APPLICATION_XML, StandardCharsets.UTF_8))
+                .body(xml);
+    }
+}

@@ -1,0 +1,123 @@
+package org.hito.workflow.region;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.SortedMap;
+import org.camunda.bpm.model.bpmn.Bpmn;
+import org.camunda.bpm.model.bpmn.instance.BaseElement;
+import org.camunda.bpm.model.bpmn.instance.Documentation;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** English words of a region: what it gives, and nothing where its Spanish differs from that of Hito and it gives none. */
+final class EnglishOfRegion {
+
+    private final Map<String, String> spanish = new HashMap<>();
+
+    private EnglishOfRegion(SortedMap<String, byte[]> files) {
+        files.forEach((name, content) -> {
+            if (name.endsWith(".bpmn")) {
+                model(content);
+            } else if (name.endsWith(".form")) {
+                JsonNode form = JsonMapper.shared().readTree(content);
+                String key = name.split("/")[1] + "." + form.path("id").asString("");
+                put(key, form.path("title"));
+                form(form.path("components"), key + ".");
+            }
+        });
+    }
+
+    /** Texts by key; an empty one says that there is none, and people read the Spanish one. */
+    static Map<String, String> texts(SortedMap<String, byte[]> standard, SortedMap<String, byte[]> region) {
+        Map<String, String> before = new EnglishOfRegion(standard).spanish;
+        Map<String, String> texts = new HashMap<>();
+        new EnglishOfRegion(region).spanish.forEach((key, text) -> {
+            if (!Objects.equals(text, before.get(key))) {
+                texts.put(key, "");
+            }
+        });
+        texts.putAll(given(region));
+        return texts;
+    }
+
+    static Map<String, String> given(SortedMap<String, byte[]> region) {
+        Map<String, String> given = new HashMap<>();
+        for (String file : RegionFolder.ENGLISH) {
+            Properties texts = new Properties();
+            byte[] content = region.getOrDefault(file, new byte[0]);
+            try {
+                texts.load(new InputStreamReader(new ByteArrayInputStream(content), StandardCharsets.UTF_8));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            texts.stringPropertyNames().forEach(it -> given.put(it, texts.getProperty(it)));
+        }
+        return given;
+    }
+
+    /** English that no text of the region asks for is a mistyped key. */
+    static void check(SortedMap<String, byte[]> region, List<ModelFault> faults) {
+        Map<String, String> known = new EnglishOfRegion(region).spanish;
+        given(region).keySet().stream()
+                .filter(it -> !known.containsKey(it))
+                .sorted()
+                .forEach(
+                        it -> faults.add(
+                                new ModelFault(
+                                        "i18n",
+                                        it,
+                                        "names no text of the models and forms in this folder; keys are written as in src/docs/forms.md")));
+    }
+
+    private void model(byte[] content) {
+        var model = Bpmn.readModelFromStream(new ByteArrayInputStream(content));
+        String process = model.getModelElementsByType(org.camunda.bpm.model.bpmn.instance.Process.class)
+                .iterator()
+                .next()
+                .getId();
+        model.getModelElementsByType(BaseElement.class).forEach(element -> {
+            String key = process.equals(element.getId()) ? process : process + "." + element.getId();
+            String name = element.getAttributeValue("name");
+            if (name != null) {
+                spanish.put(key, name);
+            }
+            element.getDocumentations().stream()
+                    .findFirst()
+                    .map(Documentation::getTextContent)
+                    .ifPresent(it -> spanish.put(key + ".documentation", it.strip()));
+        });
+    }
+
+    private void form(JsonNode components, String prefix) {
+        for (JsonNode component : components) {
+            String name = component
+                    .path("key")
+                    .asString(
+                            component.path("path").asString(component.path("id").asString("")));
+            String key = prefix + name;
+            put(key, component.path("label"));
+            put(key, component.path("dateLabel"));
+            put(key + ".help", component.path("description"));
+            put(key + ".text", component.path("text"));
+            put(key + ".row", component.path("properties").path("row"));
+            component
+                    .path("values")
+                    .forEach(it -> put(key + "." + it.path("value").asString(""), it.path("label")));
+            form(component.path("components"), component.has("path") ? key + "." : prefix);
+        }
+    }
+
+    private void put(String key, JsonNode text) {
+        if (text.isString()) {
+            spanish.put(key, text.stringValue());
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package org.hito.workflow.region;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.hito.form.FormField;
+import org.hito.form.FormSchema;
+import org.hito.form.FormSchemaRefused;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+
+/** Holds a form to what Hito shows and reads: what comes with Hito is read by name, in reports and in later forms. */
+final class FormCheck {
+
+    private final ReleasedModels released;
+    private final Set<String> read;
+    private final List<ModelFault> faults;
+
+    FormCheck(ReleasedModels released, List<ModelFault> faults) {
+        this.released = released;
+        this.read = records();
+        this.faults = faults;
+    }
+
+    /** Names of the classes that take the answers of a form. */
+    private static Set<String> records() {
+        try {
+            return Arrays.stream(new PathMatchingResourcePatternResolver()
+                            .getResources("classpath*:org/hito/**/process/*Form.class"))
+                    .map(it -> String.valueOf(it.getFilename()).replace(".class", ""))
+                    .collect(Collectors.toSet());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** @param standard the form of the same name that comes with Hito, or null */
+    void check(String file, byte[] content, byte @Nullable [] standard) {
+        FormSchema form;
+        try {
+            form = FormSchema.read(file, new String(content, StandardCharsets.UTF_8));
+        } catch (FormSchemaRefused refused) {
+            refused.problems().forEach(it -> faults.add(new ModelFault(file, it.field(), it.reason())));
+            return;
+        }
+        if (!file.endsWith("/" + form.id() + ".form")) {
+            faults.add(new ModelFault(file, "", "its id is '" + form.id() + "'; id and name of the file are the same"));
+        }
+        if (standard != null) {
+            replaces(file, form, FormSchema.read(file, new String(standard, StandardCharsets.UTF_8)));
+        }
+    }
+
+    private void replaces(String file, FormSchema form, FormSchema standard) {
+        Map<String, FormField> now = answers(form.fields(), new TreeMap<>());
+        Map<String, FormField> before = answers(standard.fields(), new TreeMap<>());
+        before.forEach((path, field) -> {
+            FormField kept = now.get(path);
+            if (kept == null && !released.isAddedLater(file, path)) {
+                faults.add(new ModelFault(
+                        file,
+                        path,
+                        "is gone, and Hito reads it; keep the field, and take off 'required' if nobody has to answer"));
+            } else if (kept != null && kept.type() != field.type()) {
+                faults.add(new ModelFault(
+                        file,
+                        path,
+                        "was a " + field.type().camundaName()
+                                + ", and Hito reads it as one; ask in a new field beside it"));
+            }
+        });
+        if (read.contains(record(form.id()))) {
+            now.keySet().stream()
+                    .filter(it -> !before.containsKey(it))
+                    .forEach(it -> faults.add(new ModelFault(
+                            file,
+                            it,
+                            "is new, and Hito would not keep it with this form; ask it in a form of your own")));
+        }
+    }
+
+    static Map<String, FormField> answers(List<FormField> fields, Map<String, FormField> found) {
+        for (FormField field : fields) {
+            if (!field.key().isEmpty()) {
+                found.put(field.path(), field);
+            }
+            answers(field.children(), found);
+        }
+        return found;
+    }
+
+    private static String record(String form) {
+        return Arrays.stream(form.split("-"))
+                        .map(it -> Character.toUpperCase(it.charAt(0)) + it.substring(1))
+                        .collect(Collectors.joining())
+                + "Form";
+    }
+}

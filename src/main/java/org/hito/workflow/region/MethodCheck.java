@@ -1,0 +1,150 @@
+package org.hito.workflow.region;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
+import org.camunda.bpm.model.bpmn.instance.EndEvent;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
+
+/**
+ * Holds the course of an initiative to the method, whatever else a region changes: each phase ends before the council, with evidence,
+ * and can be returned; nobody gets past the funding.
+ */
+final class MethodCheck {
+
+    static final String LIFE = "initiative-lifecycle";
+    static final String PHASE = "phase-";
+    private static final String COUNCIL = "council-approval";
+    private static final String OPERATION = "ServiceTask_BeginOperation";
+    private static final String SUBMISSION = "UserTask_SubmitMilestone";
+    private static final String FUNDING = "UserTask_SecureResources";
+    private static final String FUNDED = "phase-structuring";
+    private static final String AGAIN = "round";
+
+    /** What a milestone is checked for before it is submitted, by phase. */
+    private static final Map<String, String> CHECKS = Map.of(
+            "phase-mobilisation",
+            "ServiceTask_CheckMobilisation",
+            FUNDED,
+            "ServiceTask_CheckReadiness",
+            "phase-implementation",
+            "ServiceTask_CheckFoundations");
+
+    private final String file;
+    private final Graph graph;
+    private final List<ModelFault> faults;
+
+    private MethodCheck(String file, BpmnModelInstance model, List<ModelFault> faults) {
+        this.file = file;
+        this.graph = Graph.of(model);
+        this.faults = faults;
+    }
+
+    static void check(String file, BpmnModelInstance model, List<ModelFault> faults) {
+        String id = file.substring(file.lastIndexOf('/') + 1).replace(".bpmn", "");
+        MethodCheck check = new MethodCheck(file, model, faults);
+        if (id.equals(LIFE)) {
+            check.life();
+        } else if (id.startsWith(PHASE)) {
+            check.phase(id);
+        }
+    }
+
+    private void life() {
+        for (FlowNode phase :
+                graph.nodes().stream().filter(MethodCheck::isPhase).toList()) {
+            Set<FlowNode> unasked = graph.reached(after(phase), MethodCheck::isCouncil, it -> true);
+            if (unasked.stream()
+                    .anyMatch(
+                            it -> isPhase(it) && !it.equals(phase) || it.getId().equals(OPERATION))) {
+                refuse(phase, "council gate", "lead every way out of it through a call of " + COUNCIL);
+            }
+            boolean returns = graph.reached(after(phase), it -> false, it -> true).stream()
+                    .flatMap(it -> it.getOutgoing().stream())
+                    .anyMatch(it -> Graph.condition(it).contains("'RETURNED'")
+                            && it.getTarget().equals(phase));
+            if (!returns) {
+                refuse(phase, "way back", "lead ${resolution == 'RETURNED'} after the council back to it");
+            }
+        }
+        Predicate<FlowNode> funding = it -> calls(it, FUNDED);
+        graph.reached(graph.start(), funding).stream()
+                .filter(it -> calls(it, "phase-implementation") || it.getId().equals(OPERATION))
+                .forEach(it ->
+                        refuse(it, "funding", "nothing is implemented before " + FUNDED + " has secured the money"));
+    }
+
+    private void phase(String id) {
+        must("evidence", SUBMISSION, EndEvent.class::isInstance, "a phase ends by submitting its milestone");
+        must(
+                "evidence",
+                "ServiceTask_CompileDossier",
+                EndEvent.class::isInstance,
+                "the council reads the dossier that is compiled after the submission");
+        if (CHECKS.containsKey(id)) {
+            must(
+                    "evidence",
+                    CHECKS.get(id),
+                    it -> it.getId().equals(SUBMISSION),
+                    "what is missing is told before the submission");
+        }
+        if (id.equals(FUNDED)) {
+            boolean past =
+                    graph.reached(List.of(graph.start()), it -> it.getId().equals(FUNDING), it -> !isAgain(it)).stream()
+                            .anyMatch(it -> it.getId().equals(SUBMISSION));
+            if (past) {
+                refuse(null, "funding", "lead every first way to " + SUBMISSION + " through " + FUNDING);
+            }
+        }
+        boolean back = graph.nodes().stream()
+                .flatMap(it -> it.getOutgoing().stream())
+                .filter(MethodCheck::isAgain)
+                .anyMatch(it -> graph.reached(it.getTarget(), node -> false).stream()
+                        .anyMatch(node -> node.getId().equals(SUBMISSION)));
+        if (!back) {
+            refuse(
+                    null,
+                    "way back",
+                    "a returned milestone comes back with ${round > 1}: lead that way over the remarks to "
+                            + SUBMISSION);
+        }
+    }
+
+    /** No way leads to the goal without this station. */
+    private void must(String rule, String station, Predicate<FlowNode> goal, String why) {
+        if (graph.reached(graph.start(), it -> it.getId().equals(station)).stream()
+                .anyMatch(goal)) {
+            refuse(null, rule, "lead every way through " + station + ": " + why);
+        }
+    }
+
+    private static List<FlowNode> after(FlowNode node) {
+        return node.getOutgoing().stream().map(SequenceFlow::getTarget).toList();
+    }
+
+    private static boolean isAgain(SequenceFlow flow) {
+        return Graph.condition(flow).matches("\\$\\{" + AGAIN + " > 1}");
+    }
+
+    private static boolean isPhase(FlowNode node) {
+        return node instanceof CallActivity call
+                && String.valueOf(call.getCalledElement()).startsWith(PHASE);
+    }
+
+    private static boolean isCouncil(FlowNode node) {
+        return calls(node, COUNCIL);
+    }
+
+    private static boolean calls(FlowNode node, String process) {
+        return node instanceof CallActivity call && process.equals(call.getCalledElement());
+    }
+
+    private void refuse(@org.jspecify.annotations.Nullable FlowNode node, String rule, String mend) {
+        faults.add(new ModelFault(
+                file, node == null ? "" : node.getId(), "breaks the rule '" + rule + "' of the method; " + mend));
+    }
+}

@@ -1,0 +1,16 @@
+package org.hito.workflow.region;
+
+/**
+ * What stands in the way of a model.
+ *
+ * @param file as it lies in the folder
+ * @param element id of the element or field; empty where it is the file
+ * @param mend what is wrong and what to do
+ */
+public record ModelFault(String file, String element, String mend) {
+
+    @Override
+    public String toString() {
+        return file + (element.isEmpty() ? "" : ", " + element) + ": " + mend;
+    }
+}

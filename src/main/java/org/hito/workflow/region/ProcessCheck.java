@@ -1,0 +1,208 @@
+package org.hito.workflow.region;
+
+import java.io.ByteArrayInputStream;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.camunda.bpm.model.bpmn.Bpmn;
+import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
+import org.camunda.bpm.model.bpmn.instance.BusinessRuleTask;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
+import org.camunda.bpm.model.bpmn.instance.EndEvent;
+import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.Message;
+import org.camunda.bpm.model.bpmn.instance.Process;
+import org.camunda.bpm.model.bpmn.instance.ScriptTask;
+import org.camunda.bpm.model.bpmn.instance.SendTask;
+import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
+import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+import org.camunda.bpm.model.bpmn.instance.TimerEventDefinition;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
+import org.camunda.bpm.model.bpmn.instance.camunda.CamundaExecutionListener;
+import org.camunda.bpm.model.bpmn.instance.camunda.CamundaTaskListener;
+import org.camunda.bpm.model.xml.instance.ModelElementInstance;
+import org.jspecify.annotations.Nullable;
+
+/** Holds a process to what Hito can run and people can follow. */
+final class ProcessCheck {
+
+    private static final String CAMUNDA = "http://camunda.org/schema/1.0/bpmn";
+    private static final String DURATION = "P(\\d+[YMWD])*(T(\\d+[HMS])+)?";
+
+    /** Its form is that of the step which is done again. */
+    private static final String ANY_FORM = "${stepForm}";
+
+    private final String file;
+    private final Vocabulary words;
+    private final Predicate<String> there;
+    private final List<ModelFault> faults;
+
+    /** @param there whether there is a file of that name, of the region or of Hito */
+    ProcessCheck(String file, Vocabulary words, Predicate<String> there, List<ModelFault> faults) {
+        this.file = file;
+        this.words = words;
+        this.there = there;
+        this.faults = faults;
+    }
+
+    /** The model, or null where it cannot be read. */
+    static @Nullable BpmnModelInstance read(String file, byte[] content, List<ModelFault> faults) {
+        try {
+            return Bpmn.readModelFromStream(new ByteArrayInputStream(content));
+        } catch (RuntimeException unreadable) {
+            Throwable cause = unreadable.getCause() == null ? unreadable : unreadable.getCause();
+            faults.add(new ModelFault(
+                    file, "", "is no BPMN: " + cause.getMessage() + "; open it in Camunda Modeler and save it again"));
+            return null;
+        }
+    }
+
+    void check(BpmnModelInstance model) {
+        process(model);
+        refuseCode(model);
+        model.getModelElementsByType(UserTask.class).forEach(this::userTask);
+        model.getModelElementsByType(ServiceTask.class).forEach(this::serviceTask);
+        model.getModelElementsByType(CallActivity.class).forEach(this::call);
+        model.getModelElementsByType(ExclusiveGateway.class).forEach(this::gateway);
+        model.getModelElementsByType(FlowNode.class).forEach(this::way);
+        model.getModelElementsByType(TimerEventDefinition.class).forEach(it -> {
+            String when = it.getTextContent().strip();
+            if (!when.matches(DURATION) && !words.expressions().contains(when)) {
+                refuse(
+                        it.getParentElement(),
+                        "waits for '" + when + "'; write a duration such as P5D, or a date that other models use");
+            }
+        });
+        model.getModelElementsByType(Message.class).forEach(it -> {
+            if (!words.messages().contains(it.getName())) {
+                refuse(
+                        it,
+                        "waits for the message '" + it.getName() + "', which nothing sends; there are "
+                                + listed(words.messages()));
+            }
+        });
+    }
+
+    private void process(BpmnModelInstance model) {
+        String id = file.substring(file.lastIndexOf('/') + 1).replace(".bpmn", "");
+        List<Process> all = List.copyOf(model.getModelElementsByType(Process.class));
+        if (all.size() != 1 || !id.equals(all.get(0).getId())) {
+            refuse(null, "holds one process, whose id is the name of the file: " + id);
+            return;
+        }
+        if (!all.get(0).isExecutable()) {
+            refuse(all.get(0), "tick 'Executable'");
+        }
+        if (all.get(0).getCamundaHistoryTimeToLiveString() == null) {
+            refuse(all.get(0), "say how long its history is kept ('Time to live'), such as P3650D");
+        }
+    }
+
+    /** Whoever can put a file into a folder must not be able to run what they like. */
+    private void refuseCode(BpmnModelInstance model) {
+        for (Class<? extends ModelElementInstance> type : List.of(
+                ScriptTask.class,
+                SendTask.class,
+                BusinessRuleTask.class,
+                CamundaExecutionListener.class,
+                CamundaTaskListener.class)) {
+            model.getModelElementsByType(type)
+                    .forEach(it -> refuse(
+                            it,
+                            "a " + it.getElementType().getTypeName()
+                                    + " is not run; use a service task that Hito has"));
+        }
+    }
+
+    private void userTask(UserTask task) {
+        String form = attribute(task, "formRef");
+        String place = file.replaceFirst("^bpmn/(.*)/.*$", "forms/$1/") + form + ".form";
+        if (!form.equals(ANY_FORM) && !there.test(place)) {
+            refuse(task, "asks by the form '" + form + "'; there is no " + place);
+        }
+        if (!attribute(task, "formRefBinding").equals("deployment")) {
+            refuse(task, "bind its form by 'deployment', so that work under way keeps the form with which it began");
+        }
+        List<String> roles = Arrays.asList(attribute(task, "candidateGroups").split(","));
+        if (!words.roles().containsAll(roles)) {
+            refuse(task, "say who does it under 'Candidate groups': " + listed(words.roles()));
+        }
+        if (task.getDocumentations().stream().allMatch(it -> it.getTextContent().isBlank())) {
+            refuse(
+                    task,
+                    "say in its documentation what is expected and what it leads to; people read it beside the form");
+        }
+    }
+
+    private void serviceTask(ServiceTask task) {
+        String called = attribute(task, "delegateExpression");
+        if (!words.expressions().contains(called) || !called.endsWith("Delegate}")) {
+            refuse(
+                    task,
+                    "calls '" + called
+                            + "'; a service task is one of those in the models of Hito, with its delegate expression");
+        }
+    }
+
+    private void call(CallActivity call) {
+        String called = String.valueOf(call.getCalledElement());
+        String last = "/" + called + ".bpmn";
+        if (!there.test(last)) {
+            refuse(call, "calls '" + called + "', which no model is called");
+        }
+        boolean keyed = call.getExtensionElements() != null
+                && call.getExtensionElements().getElements().stream()
+                        .anyMatch(it -> it.getAttributeValue("businessKey") != null);
+        if (!keyed) {
+            refuse(call, "hand on the business key, or the called model does not know its initiative");
+        }
+    }
+
+    private void gateway(ExclusiveGateway gateway) {
+        if (gateway.getOutgoing().size() < 2) {
+            return;
+        }
+        for (SequenceFlow flow : gateway.getOutgoing()) {
+            String condition = Graph.condition(flow);
+            boolean usual = flow.equals(gateway.getDefault());
+            if (usual != condition.isEmpty()) {
+                refuse(
+                        gateway,
+                        "one way is the default and has no condition, every other has one: see " + flow.getId());
+            } else if (!usual && !words.knowsCondition(condition)) {
+                refuse(flow, "asks '" + condition + "'; Hito tells a process " + listed(words.variables()));
+            }
+        }
+    }
+
+    private void way(FlowNode node) {
+        boolean ends =
+                node instanceof EndEvent || node.getElementType().getTypeName().equals("subProcess");
+        boolean begins =
+                node.getElementType().getTypeName().matches("startEvent|subProcess") || node instanceof BoundaryEvent;
+        if (node.getOutgoing().isEmpty() && !ends) {
+            refuse(node, "leads nowhere; lead it to the next step or to an end");
+        }
+        if (node.getIncoming().isEmpty() && !begins) {
+            refuse(node, "is never reached; lead a way to it or take it out");
+        }
+    }
+
+    private static String attribute(ModelElementInstance element, String name) {
+        String value = element.getAttributeValueNs(CAMUNDA, name);
+        return value == null ? "" : value;
+    }
+
+    private static String listed(Set<String> names) {
+        return String.join(", ", new TreeSet<>(names));
+    }
+
+    private void refuse(@Nullable ModelElementInstance element, String mend) {
+        String id = element == null ? null : element.getAttributeValue("id");
+        faults.add(new ModelFault(file, id == null ? "" : id, mend.strip()));
+    }
+}

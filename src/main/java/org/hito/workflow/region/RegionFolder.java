@@ -1,0 +1,49 @@
+package org.hito.workflow.region;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The files of a region, by the names that files of Hito have: {@code bpmn/<module>/<id>.bpmn}, {@code forms/<module>/<id>.form}. */
+public record RegionFolder(SortedMap<String, byte[]> files, List<ModelFault> faults) {
+
+    /** English of models and of forms, by the keys of the files of the same names that come with Hito. */
+    public static final List<String> ENGLISH = List.of("i18n/models_en.properties", "i18n/forms_en.properties");
+
+    private static final String MODEL =
+            "bpmn/[a-z]+/[a-z]+(-[a-z]+)*\\.(bpmn|dmn)|forms/[a-z]+/[a-z0-9]+(-[a-z0-9]+)*\\.form";
+
+    public static RegionFolder read(Path folder) {
+        if (!Files.isDirectory(folder)) {
+            return new RegionFolder(
+                    new TreeMap<>(),
+                    List.of(new ModelFault(
+                            folder.toString(), "", "is no folder; name the one with bpmn/ and forms/ in it")));
+        }
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        List<ModelFault> faults = new ArrayList<>();
+        try (Stream<Path> all = Files.walk(folder)) {
+            for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
+                String name = folder.relativize(file).toString().replace('\\', '/');
+                if (name.matches(MODEL) || ENGLISH.contains(name)) {
+                    files.put(name, Files.readAllBytes(file));
+                } else if (!name.matches("(.*/)?\\..*|.*\\.(md|txt|png|svg)")) {
+                    faults.add(new ModelFault(
+                            name,
+                            "",
+                            "is not read; models lie in bpmn/<module>/, forms in forms/<module>/, named like their id in small letters with hyphens, English in "
+                                    + String.join(" and ", ENGLISH)));
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return new RegionFolder(files, faults);
+    }
+}

@@ -1,0 +1,34 @@
+package org.hito.workflow.region;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.Set;
+import org.springframework.core.io.ClassPathResource;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * What regional folders may rely on because a release shipped it, whatever the shipped models look like today.
+ *
+ * @param vocabulary the delegates, variables, messages and roles that released models use
+ * @param fields the field paths of each released form, by file name, as of the form's first release
+ */
+record ReleasedModels(Vocabulary vocabulary, Map<String, Set<String>> fields) {
+
+    private static final String RESOURCE = "region/released.json";
+
+    static ReleasedModels load() {
+        try (InputStream json = new ClassPathResource(RESOURCE).getInputStream()) {
+            return JsonMapper.shared().readValue(json, ReleasedModels.class);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Whether the field was added to a form after its release, so that a regional copy of the form may lack it. */
+    boolean isAddedLater(String form, String path) {
+        Set<String> released = fields.get(form);
+        return released != null && !released.contains(path);
+    }
+}

@@ -1,0 +1,65 @@
+package org.hito.workflow.region;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What a model may call: every delegate, date, condition, message and role that the models of Hito use. They use all that there are,
+ * which {@code ModelCodeTest} holds.
+ */
+record Vocabulary(Set<String> expressions, Set<String> variables, Set<String> messages, Set<String> roles) {
+
+    private static final Pattern EXPRESSION = Pattern.compile("\\$\\{\\w+(\\.(of|test)\\(execution\\))?}");
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{!?(\\w+)( (==|&gt;|>) ('[A-Z_]+'|\\d+))?}");
+    private static final Pattern MESSAGE = Pattern.compile("<bpmn:message [^>]*name=\"([^\"]+)\"");
+    private static final Pattern GROUPS = Pattern.compile("candidateGroups=\"([^\"]+)\"");
+
+    static Vocabulary of(Map<String, byte[]> models) {
+        Vocabulary words = new Vocabulary(new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
+        models.forEach((name, content) -> {
+            if (name.endsWith(".bpmn")) {
+                String text = new String(content, StandardCharsets.UTF_8);
+                collect(EXPRESSION, 0, text, words.expressions);
+                collect(VARIABLE, 1, text, words.variables);
+                collect(MESSAGE, 1, text, words.messages);
+                Matcher groups = GROUPS.matcher(text);
+                while (groups.find()) {
+                    words.roles.addAll(Arrays.asList(groups.group(1).split(",")));
+                }
+            }
+        });
+        return words;
+    }
+
+    Vocabulary plus(Vocabulary other) {
+        return new Vocabulary(
+                union(expressions, other.expressions),
+                union(variables, other.variables),
+                union(messages, other.messages),
+                union(roles, other.roles));
+    }
+
+    private static Set<String> union(Set<String> first, Set<String> second) {
+        Set<String> all = new HashSet<>(first);
+        all.addAll(second);
+        return all;
+    }
+
+    private static void collect(Pattern pattern, int group, String text, Set<String> found) {
+        Matcher each = pattern.matcher(text);
+        while (each.find()) {
+            found.add(each.group(group));
+        }
+    }
+
+    /** A comparison of a fact that Hito puts into the process. */
+    boolean knowsCondition(String condition) {
+        Matcher matcher = VARIABLE.matcher(condition);
+        return matcher.matches() && variables.contains(matcher.group(1));
+    }
+}

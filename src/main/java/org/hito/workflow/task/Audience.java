@@ -1,0 +1,186 @@
+package org.hito.workflow.task;
+
+import static java.util.stream.Collectors.partitioningBy;
+import static java.util.stream.Collectors.toSet;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.identity.SeatsOfPerson;
+import org.hito.initiative.Team;
+import org.hito.initiative.TeamRole;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Role names of models joined with the thing they are held in: {@code director@<initiative>}. Who owns something is named
+ * as a person: {@code owner@<person>}.
+ */
+@Component
+class Audience {
+
+    /** Stands before the {@code @} of a task that one person does and nobody else. */
+    static final String PERSON = "person";
+
+    /** Stands before the {@code @} of what is a person's to do and may be handed on. */
+    static final String OWNER = "owner";
+
+    /** Stands before the {@code @} of what any member of a working group may do. */
+    private static final String GROUP = "group";
+
+    /** In more groups than these nobody is named group by group. */
+    private static final int FEW = 100;
+
+    /**
+     * The person {@code :person} has the part in a team, or belongs to the group, that a key names. One row is asked after the other, so that a
+     * list can end early.
+     */
+    static final String HELD =
+            """
+            CASE WHEN split_part(%1$s, '@', 1) = 'group' THEN split_part(%1$s, '@', 2)::uuid = ANY (CAST((SELECT :groups) AS uuid[]))
+              ELSE (SELECT true FROM hito_past.team_today m WHERE m.initiative = split_part(%1$s, '@', 2)::uuid AND m.person = :person
+                AND m.role = upper(split_part(%1$s, '@', 1)) LIMIT 1) END
+            """;
+
+    private final Team team;
+    private final SingletonSupplier<List<SeatsOfPerson>> seats;
+    private final SingletonSupplier<List<GroupsOfPerson>> groups;
+
+    Audience(Team team, ObjectProvider<SeatsOfPerson> seats, ObjectProvider<GroupsOfPerson> groups) {
+        this.team = team;
+        this.seats = SingletonSupplier.of(() -> seats.stream().toList());
+        this.groups = SingletonSupplier.of(() -> groups.stream().toList());
+    }
+
+    static String key(String role, UUID holder) {
+        return role + "@" + holder;
+    }
+
+    /**
+     * What the person answers to today.
+     *
+     * @param keys all of them, but those of teams or groups where the person belongs to many
+     * @param roles those that the person has in these many, else none
+     * @param groups where they are many, else none
+     */
+    record Answers(UUID person, String[] keys, String[] roles, UUID[] groups) {
+
+        static Answers toOne(UUID person, String key) {
+            return new Answers(person, new String[] {key}, new String[0], new UUID[0]);
+        }
+
+        boolean inMany() {
+            return roles.length > 0;
+        }
+
+        StatementSpec bind(StatementSpec statement) {
+            return statement
+                    .param("person", person)
+                    .param("keys", keys)
+                    .param("roles", roles)
+                    .param("groups", groups);
+        }
+
+        /** The condition that the person answers to the key of a row; {@link #bind} gives it what it asks for. */
+        String to(String key) {
+            return inMany()
+                    ? "(%1$s = ANY (:keys) OR %2$s)".formatted(key, HELD.formatted(key))
+                    : key + " = ANY (:keys)";
+        }
+    }
+
+    Answers of(UUID person) {
+        Optional<List<Team.Member>> few = team.fewOf(person);
+        Stream<String> inTeams =
+                few.stream().flatMap(List::stream).map(it -> key(it.role().modelName(), it.initiative()));
+        Stream<String> inBodies = seats.obtain().stream()
+                .flatMap(it -> it.seatsOf(person).stream())
+                .flatMap(Audience::keysOf);
+        List<UUID> inGroups = groups.obtain().stream()
+                .flatMap(it -> it.groupsOf(person).stream())
+                .distinct()
+                .toList();
+        boolean manyGroups = inGroups.size() > FEW;
+        String[] keys = Stream.of(
+                        Stream.of(key(PERSON, person), key(OWNER, person)),
+                        inTeams,
+                        inBodies,
+                        manyGroups ? Stream.<String>empty() : inGroups.stream().map(it -> key(GROUP, it)))
+                .flatMap(it -> it)
+                .toArray(String[]::new);
+        Stream<String> roles =
+                few.isPresent() ? Stream.empty() : team.rolesOf(person).stream().map(TeamRole::modelName);
+        return new Answers(
+                person,
+                keys,
+                (manyGroups ? Stream.concat(roles, Stream.of(GROUP)) : roles).toArray(String[]::new),
+                manyGroups ? inGroups.toArray(UUID[]::new) : new UUID[0]);
+    }
+
+    /** Whether the person answers to one of the keys today; only the registers that the keys point to are asked. */
+    boolean answers(UUID person, Collection<String> keys) {
+        if (inPerson(keys)) {
+            return keys.contains(key(PERSON, person));
+        }
+        if (keys.contains(key(OWNER, person))) {
+            return true;
+        }
+        Map<Boolean, List<Key>> wanted = keys.stream().map(Key::parse).collect(partitioningBy(Key::ofTeam));
+        List<Key> others = wanted.getOrDefault(false, List.of());
+        return inTeam(person, wanted.getOrDefault(true, List.of()))
+                || others.stream().anyMatch(Key::ofGroup) && inGroups(person).anyMatch(keys::contains)
+                || seats.obtain().stream().anyMatch(it -> inBody(it.seatsOf(person), keys));
+    }
+
+    /** Whether no role opens the task, but being who was asked. */
+    static boolean inPerson(Collection<String> keys) {
+        return keys.stream().anyMatch(it -> it.startsWith(PERSON + "@"));
+    }
+
+    private Stream<String> inGroups(UUID person) {
+        return groups.obtain().stream()
+                .flatMap(it -> it.groupsOf(person).stream())
+                .map(it -> key(GROUP, it));
+    }
+
+    private boolean inTeam(UUID person, List<Key> keys) {
+        return !keys.isEmpty()
+                && team.membershipsOf(person, keys.stream().map(Key::holder).collect(toSet())).stream()
+                        .anyMatch(it -> keys.contains(new Key(it.role().modelName(), it.initiative())));
+    }
+
+    private static boolean inBody(List<SeatsOfPerson.HeldSeat> held, Collection<String> keys) {
+        return held.stream().flatMap(Audience::keysOf).anyMatch(keys::contains);
+    }
+
+    private static Stream<String> keysOf(SeatsOfPerson.HeldSeat seat) {
+        return Stream.of(key("seat", seat.seat()), key(seat.position().toLowerCase(Locale.ROOT), seat.body()));
+    }
+
+    private record Key(String role, UUID holder) {
+
+        private static final Set<String> TEAM =
+                Arrays.stream(TeamRole.values()).map(TeamRole::modelName).collect(toSet());
+
+        static Key parse(String key) {
+            int at = key.indexOf('@');
+            return new Key(key.substring(0, at), UUID.fromString(key.substring(at + 1)));
+        }
+
+        boolean ofGroup() {
+            return GROUP.equals(role);
+        }
+
+        boolean ofTeam() {
+            return TEAM.contains(role);
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package org.hito.workflow.task;
+
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.platform.ReadOnce;
+import org.hito.workflow.engine.DeployedForms.DeployedForm;
+import org.hito.workflow.known.GivenAnswers;
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** What was submitted, never changed: the newest entry of a form is the one that counts, also where it corrects another. */
+@Component
+public class FormEntries implements GivenAnswers {
+
+    /** Stands where others name their process and its element. */
+    private static final String BROUGHT = "brought-in";
+
+    private final JdbcClient jdbc;
+    private final JsonMapper json;
+
+    FormEntries(JdbcClient jdbc, JsonMapper json) {
+        this.jdbc = jdbc;
+        this.json = json;
+    }
+
+    /** All entries of an initiative, oldest first. */
+    public List<FormEntry> of(UUID initiative) {
+        return jdbc.sql("SELECT * FROM inbox_entry WHERE initiative = ? ORDER BY at, id")
+                .param(initiative)
+                .query(row())
+                .list();
+    }
+
+    /** The newest entry of a form in an initiative. */
+    public Optional<FormEntry> newest(UUID initiative, String form) {
+        return ReadOnce.read(new NewestOf(initiative, form), () -> jdbc.sql(
+                        "SELECT * FROM inbox_entry WHERE initiative = ? AND form = ? ORDER BY at DESC, id LIMIT 1")
+                .params(initiative, form)
+                .query(row())
+                .optional());
+    }
+
+    private record NewestOf(UUID initiative, String form) {}
+
+    @Override
+    public Optional<ObjectNode> given(UUID initiative, String form) {
+        return newest(initiative, form).map(FormEntry::data);
+    }
+
+    /** All entries about whatever a process is about, oldest first. */
+    public List<FormEntry> about(String businessKey) {
+        return jdbc.sql("SELECT * FROM inbox_entry WHERE business_key = ? ORDER BY at, id")
+                .param(businessKey)
+                .query(row())
+                .list();
+    }
+
+    /** The tasks in which a form was submitted for whatever a process is about, oldest first. */
+    public List<String> tasks(String businessKey, String form) {
+        return jdbc.sql(
+                        "SELECT task FROM inbox_entry WHERE business_key = ? AND form = ? AND grounds IS NULL ORDER BY at, id")
+                .params(businessKey, form)
+                .query(String.class)
+                .list();
+    }
+
+    /** The newest of a form for whatever a process is about. */
+    public Optional<FormEntry> newestAbout(String businessKey, String form) {
+        return jdbc.sql("SELECT * FROM inbox_entry WHERE business_key = ? AND form = ? ORDER BY at DESC, id LIMIT 1")
+                .params(businessKey, form)
+                .query(row())
+                .optional();
+    }
+
+    /** Who submitted or corrected a form for whatever a process is about, and when first. */
+    public Map<UUID, Instant> authors(String businessKey, String form) {
+        Map<UUID, Instant> authors = new HashMap<>();
+        jdbc.sql("SELECT author, min(at) AS at FROM inbox_entry WHERE business_key = ? AND form = ? GROUP BY author")
+                .params(businessKey, form)
+                .query(row -> {
+                    authors.put(
+                            row.getObject("author", UUID.class),
+                            row.getTimestamp("at").toInstant());
+                });
+        return authors;
+    }
+
+    /**
+     * Keeps answers to a form that nobody filled in here, because the initiative came with them: later forms find them as if it had
+     * been. They belong to no phase.
+     */
+    public void bring(UUID initiative, DeployedForm form, ObjectNode data, UUID author, Instant at) {
+        UUID id = UUID.randomUUID();
+        jdbc.sql(
+                        """
+                        INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                        """)
+                .params(
+                        id,
+                        BROUGHT + ":" + id,
+                        BROUGHT,
+                        BROUGHT,
+                        form.schema().id(),
+                        form.deployment(),
+                        form.version(),
+                        initiative.toString(),
+                        initiative,
+                        data.toString(),
+                        author,
+                        Timestamp.from(at))
+                .update();
+    }
+
+    /** What a task was completed with. */
+    public Optional<FormEntry> ofTask(String task) {
+        return jdbc.sql("SELECT * FROM inbox_entry WHERE task = ? AND grounds IS NULL")
+                .param(task)
+                .query(row())
+                .optional();
+    }
+
+    /** Keeps other answers as one more version; those before stay. */
+    public void correct(FormEntry before, DeployedForm form, ObjectNode data, String grounds, UUID author, Instant at) {
+        jdbc.sql(
+                        """
+                        INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at, grounds)
+                        SELECT ?, task, process, element, form, ?, ?, business_key, initiative, ?, ?, ?, ?
+                        FROM inbox_entry WHERE id = ?
+                        """)
+                .params(
+                        UUID.randomUUID(),
+                        form.deployment(),
+                        form.version(),
+                        data.toString(),
+                        author,
+                        Timestamp.from(at),
+                        grounds,
+                        before.id())
+                .update();
+    }
+
+    private RowMapper<FormEntry> row() {
+        return (row, n) -> new FormEntry(
+                row.getObject("id", UUID.class),
+                row.getString("task"),
+                row.getString("process"),
+                TaskRow.kebab(row.getString("element")),
+                row.getString("form"),
+                row.getString("deployment"),
+                row.getInt("form_version"),
+                row.getString("business_key"),
+                row.getObject("initiative", UUID.class),
+                (ObjectNode) json.readTree(row.getString("data")),
+                row.getObject("author", UUID.class),
+                row.getTimestamp("at").toInstant());
+    }
+}

@@ -1,0 +1,42 @@
+package org.hito.workflow.task;
+
+import java.util.List;
+import java.util.Map;
+import org.hito.form.FormOption;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What a form begins with.
+ *
+ * @param data initial data, or null for none; read-only fields take their value from here
+ * @param options options by {@code valuesKey}
+ * @param currency of amounts whose currency what the form is about decides, or null
+ * @param hidden when a field is hidden, as FEEL by its path, where what the form is about decides that
+ * @param help what stands beside a field, by its path, where what the form is about decides that
+ */
+public record FormPrefill(
+        @Nullable ObjectNode data,
+        Map<String, List<FormOption>> options,
+        @Nullable String currency,
+        Map<String, String> hidden,
+        Map<String, String> help) {
+
+    public static final FormPrefill NONE = new FormPrefill(null, Map.of());
+
+    public FormPrefill(@Nullable ObjectNode data, Map<String, List<FormOption>> options) {
+        this(data, options, null, Map.of(), Map.of());
+    }
+
+    public FormPrefill(@Nullable ObjectNode data, Map<String, List<FormOption>> options, Map<String, String> hidden) {
+        this(data, options, null, hidden, Map.of());
+    }
+
+    public FormPrefill(@Nullable ObjectNode data, Map<String, List<FormOption>> options, @Nullable String currency) {
+        this(data, options, currency, Map.of(), Map.of());
+    }
+
+    public static FormPrefill of(ObjectNode data) {
+        return new FormPrefill(data, Map.of());
+    }
+}

@@ -1,0 +1,219 @@
+package org.hito.workflow.task;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.identity.People;
+import org.hito.platform.BadInput;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.Cursor;
+import org.hito.platform.InboxCount;
+import org.hito.platform.NotFound;
+import org.hito.platform.PageOf;
+import org.hito.platform.past.Past;
+import org.hito.workflow.task.TaskThings.Thing;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Tasks of the acting person: those that are theirs and those that they may take, over all initiatives, by due date. */
+@Component
+public class MyTasks implements InboxCount {
+
+    /** Which of my tasks: assigned to me, free for me to take, or both. */
+    public enum Scope {
+        MINE,
+        AVAILABLE,
+        BOTH;
+
+        public static Scope of(@Nullable String text) {
+            if (text == null || text.isEmpty()) {
+                return BOTH;
+            }
+            return switch (text) {
+                case "mine" -> MINE;
+                case "available" -> AVAILABLE;
+                default -> throw new BadInput("problem.bad-scope");
+            };
+        }
+    }
+
+    public record Named(UUID id, String name) {}
+
+    /**
+     * A task as its reader sees it.
+     *
+     * @param subject what it is about, where the name of the task does not tell: what is voted
+     */
+    public record TaskView(
+            String id,
+            String definition,
+            String name,
+            @Nullable String subject,
+            String form,
+            @Nullable Named initiative,
+            @Nullable Named project,
+            @Nullable String assignee,
+            Instant created,
+            @Nullable Instant due) {
+
+        /** For a page that tells its day elsewhere. */
+        public TaskView undated() {
+            return new TaskView(id, definition, name, subject, form, initiative, project, assignee, created, null);
+        }
+
+        /** What it is about, in one line: wherever tasks are listed, this stands below their name. */
+        public String about() {
+            return new Thing(subject, project, initiative).said();
+        }
+    }
+
+    private static final int COUNT_CAP = 100;
+
+    private final TaskTable table;
+    private final Audience audience;
+    private final CurrentActor currentActor;
+    private final TaskThings things;
+    private final People people;
+    private final TaskNames taskNames;
+    private final Past past;
+
+    MyTasks(
+            TaskTable table,
+            Audience audience,
+            CurrentActor currentActor,
+            TaskThings things,
+            People people,
+            TaskNames taskNames,
+            Past past) {
+        this.table = table;
+        this.audience = audience;
+        this.currentActor = currentActor;
+        this.things = things;
+        this.people = people;
+        this.taskNames = taskNames;
+        this.past = past;
+    }
+
+    public PageOf<TaskView> page(@Nullable UUID initiative, Scope scope, @Nullable String after, int limit) {
+        UUID person = currentActor.person();
+        Cursor cursor = Cursor.parse(after, 2);
+        List<TaskRow> rows = table.page(
+                audience.of(person),
+                scope,
+                initiative,
+                cursor == null ? null : cursor.instant(0),
+                cursor == null ? null : cursor.part(1),
+                limit + 1);
+        PageOf<TaskRow> page =
+                PageOf.cut(rows, limit, it -> Cursor.of(it.due() == null ? TaskTable.NO_DUE : it.due(), it.id()));
+        return page.with(found -> views(found, person));
+    }
+
+    /**
+     * The first ones of each day, in their order.
+     *
+     * @param days beginnings of days that follow one another, and the end of the last
+     * @param without forms that are left out
+     * @param most of one day
+     */
+    public List<TaskView> ofDays(List<Instant> days, Set<String> without, int most) {
+        UUID person = currentActor.person();
+        TreeSet<Instant> begins = new TreeSet<>(days);
+        Map<Instant, List<TaskRow>> byDay = table.ofDays(audience.of(person), days, without, most).stream()
+                .collect(Collectors.groupingBy(
+                        it -> Objects.requireNonNull(begins.floor(Objects.requireNonNull(it.due()))),
+                        TreeMap::new,
+                        Collectors.toList()));
+        return views(
+                byDay.values().stream().flatMap(its -> its.stream().limit(most)).toList(), person);
+    }
+
+    private List<TaskView> views(List<TaskRow> rows, UUID person) {
+        Map<String, Thing> about = things.of(rows);
+        String assignee = rows.stream().anyMatch(it -> it.assignee() != null)
+                ? people.find(person).map(it -> it.username()).orElse(null)
+                : null;
+        return rows.stream()
+                .map(row -> view(row, about.get(row.id()), row.assignee() == null ? null : assignee))
+                .toList();
+    }
+
+    /** At most a hundred: a badge says "99+". */
+    public int count() {
+        UUID person = currentActor.person();
+        return table.count(audience.of(person), COUNT_CAP);
+    }
+
+    /** For the frame of every page: what waits today, also beside what was. */
+    @Override
+    public int ofCurrentPerson() {
+        return past.now(this::count);
+    }
+
+    /** A task that the acting person may see; 404 for all others. */
+    public TaskView view(String id) {
+        TaskRow row = inHand(id).row();
+        String assignee = row.assignee() == null
+                ? null
+                : people.find(row.assignee()).map(it -> it.username()).orElse(null);
+        return view(row, things.of(List.of(row)).get(row.id()), assignee);
+    }
+
+    /** Open tasks of the acting person about whatever a process is about, for its page. */
+    public List<TaskView> about(String businessKey) {
+        List<String> open =
+                table.openOf(businessKey, null).stream().map(TaskRow::id).toList();
+        Set<String> mine = doable(open);
+        return open.stream().filter(mine::contains).map(this::view).toList();
+    }
+
+    /** Whether the acting person may complete tasks in this initiative now: holders of tasks may upload to it. */
+    public boolean holdsTaskIn(UUID initiative) {
+        UUID person = currentActor.person();
+        return !table.page(audience.of(person), Scope.BOTH, initiative, null, null, 1)
+                .isEmpty();
+    }
+
+    /** Of these tasks those that the acting person could do today, were they still open. */
+    public Set<String> doable(Collection<String> ids) {
+        return ids.isEmpty() ? Set.of() : table.forAny(ids, audience.of(currentActor.person()));
+    }
+
+    /** Projects that have, or had, a task of this process for the acting person by name, and not by a role. */
+    public Set<UUID> projectsInPerson(String process) {
+        return table.projects(process, Audience.key(Audience.OWNER, currentActor.person()));
+    }
+
+    TaskInHand inHand(String id) {
+        UUID person = currentActor.person();
+        TaskInHand task = table.find(id).orElseThrow(() -> new NotFound("problem.task-not-found"));
+        boolean mine =
+                person.equals(task.row().assignee()) || person.equals(task.row().doneBy());
+        if ((!mine || Audience.inPerson(task.audience())) && !audience.answers(person, task.audience())) {
+            throw new NotFound("problem.task-not-found");
+        }
+        return task;
+    }
+
+    private TaskView view(TaskRow row, @Nullable Thing about, @Nullable String assignee) {
+        Thing thing = about == null ? new Thing(null, null, null) : about;
+        return new TaskView(
+                row.id(),
+                row.kebab(),
+                taskNames.of(row),
+                thing.subject(),
+                row.form(),
+                thing.initiative(),
+                thing.project(),
+                assignee,
+                row.created(),
+                row.due());
+    }
+}

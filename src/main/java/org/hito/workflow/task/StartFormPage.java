@@ -1,0 +1,281 @@
+package org.hito.workflow.task;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.hito.form.FieldError;
+import org.hito.form.FormBody;
+import org.hito.form.FormData;
+import org.hito.form.FormInvalid;
+import org.hito.platform.AfterRequest;
+import org.hito.platform.ProblemException;
+import org.hito.workflow.task.TaskForms.Handed;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.ui.Model;
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
+import org.springframework.web.context.request.NativeWebRequest;
+import org.springframework.web.multipart.MultipartFile;
+import org.springframework.web.multipart.MultipartRequest;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The page on which a start form is filled in, files included. It works without script, and what was typed survives a refusal. */
+@Component
+public class StartFormPage {
+
+    private static final String PAGE = "inbox/start-form";
+    private static final String WARNED = "_warned";
+    private static final String ANYWAY = "inbox.start-form.anyway";
+    private static final String TOPIC = "_topic";
+
+    /** Query that the page was opened with: whoever keeps a draft comes back to the same one. */
+    private static final String OPENED = "_opened";
+
+    private static final Pattern QUERY = Pattern.compile("[\\w.~%+=&:/-]*");
+
+    /** Refusals that whoever typed can mend or should read beside the form. */
+    private static final Set<HttpStatus> BESIDE =
+            Set.of(HttpStatus.BAD_REQUEST, HttpStatus.CONFLICT, HttpStatus.UNSUPPORTED_MEDIA_TYPE);
+
+    /**
+     * What stands around the form.
+     *
+     * @param title key of its words, as are lead and button; without a lead it is what the form is about
+     * @param about what the form is about, in its own words, or null
+     * @param path of the page
+     * @param branching whether answers decide on which fields there are; these are drawn again below {@code /fields}
+     * @param back where the page comes from
+     * @param initiative to which files go, or null where the form takes none
+     * @param warnings what the page warns of; whoever has read all of it goes on by a button of its own
+     * @param anyway key of the words of that button
+     * @param drafts where the page keeps what is typed by itself, or null for the place of all start forms
+     */
+    public record Around(
+            String title,
+            @Nullable String lead,
+            String button,
+            @Nullable String about,
+            String path,
+            boolean branching,
+            Crumb back,
+            @Nullable UUID initiative,
+            Function<ObjectNode, List<Warning>> warnings,
+            String anyway,
+            @Nullable String drafts) {
+
+        public record Crumb(String path, String text) {}
+
+        /**
+         * @param look what there is to look at before going on, or null
+         * @param field whose answer it asks about: it is told beside what is wrong with other ones. Null where it waits for all to be right
+         */
+        public record Warning(String text, @Nullable Crumb look, @Nullable String field) {
+
+            boolean beside(List<FieldError> errors) {
+                return errors.isEmpty()
+                        || field != null
+                                && errors.stream().noneMatch(it -> it.field().equals(field));
+            }
+        }
+
+        public Around(
+                String title,
+                @Nullable String lead,
+                String button,
+                @Nullable String about,
+                String path,
+                boolean branching,
+                Crumb back,
+                @Nullable UUID initiative) {
+            this(title, lead, button, about, path, branching, back, initiative, data -> List.of(), ANYWAY, null);
+        }
+
+        public Around warning(Function<ObjectNode, List<String>> of) {
+            return warning(ANYWAY, of.andThen(texts -> texts.stream()
+                    .map(it -> new Warning(it, null, null))
+                    .toList()));
+        }
+
+        public Around warning(String anyway, Function<ObjectNode, List<Warning>> of) {
+            return new Around(title, lead, button, about, path, branching, back, initiative, of, anyway, drafts);
+        }
+
+        public Around keepingDraftsAt(String place) {
+            return new Around(title, lead, button, about, path, branching, back, initiative, warnings, anyway, place);
+        }
+    }
+
+    private final TaskBrowserForm browser;
+    private final StartDrafts drafts;
+    private final TransactionTemplate transaction;
+    private final HttpServletRequest asked;
+
+    StartFormPage(
+            TaskBrowserForm browser, StartDrafts drafts, TransactionTemplate transaction, HttpServletRequest asked) {
+        this.browser = browser;
+        this.drafts = drafts;
+        this.transaction = transaction;
+        this.asked = asked;
+    }
+
+    /** The form as it is handed out, or the draft of it where one was kept. */
+    public String blank(Around around, Handed handed, Model model) {
+        Optional<StartDrafts.Draft> kept = drafts.find(handed);
+        ObjectNode data = kept.map(it -> FormData.overlay(handed.schema(), it.data(), handed.initial()))
+                .orElseGet(handed::data);
+        model.addAttribute("resumed", kept.isPresent());
+        return show(around, handed, data, kept, List.of(), model);
+    }
+
+    /** The fields again, after an answer on which others depend. */
+    public String fields(Around around, Handed handed, MultiValueMap<String, String> params, Model model) {
+        edited(around, handed, TypedForm.plain(params), List.of(), model);
+        return "form/fields :: fields(form=${form})";
+    }
+
+    /** What is typed is kept by itself. */
+    public void keep(Handed handed, MultiValueMap<String, String> params) {
+        drafts.keep(handed, browser.decode(handed.schema(), TypedForm.plain(params), handed.initial()));
+    }
+
+    /**
+     * What was typed, sent to its use case.
+     *
+     * @param act takes the data and tells where to go on
+     */
+    public String sent(
+            Around around, Handed form, NativeWebRequest request, Model model, Function<ObjectNode, String> act) {
+        MultiValueMap<String, String> typed = TypedForm.plain(typed(request));
+        Handed handed = form.on(form.topic().on(request.getParameter(TOPIC)));
+        try {
+            typed = browser.withUploads(handed, typed, files(request), around.initiative());
+            if (FormBody.isEdit(typed)) {
+                return edited(around, handed, typed, List.of(), model);
+            }
+            ObjectNode data = browser.decode(handed.schema(), typed, handed.initial());
+            return pressed(around, handed, typed, data, act, model);
+        } catch (FormInvalid invalid) {
+            answer(request, HttpStatus.UNPROCESSABLE_CONTENT);
+            return edited(around, handed, typed, invalid.fieldErrors(), model);
+        } catch (ProblemException refused) {
+            if (!BESIDE.contains(refused.status())) {
+                throw refused;
+            }
+            if (refused.status() == HttpStatus.CONFLICT) {
+                AfterRequest.told(refused);
+            }
+            answer(request, refused.status());
+            keep(handed, typed);
+            model.addAttribute("refused", refused);
+            return edited(around, handed, typed, List.of(), model);
+        }
+    }
+
+    /**
+     * Whoever fills in a form may leave it and come back, also after a refusal: what is sent is the draft until it is taken. The
+     * draft goes with what it became.
+     */
+    private String pressed(
+            Around around,
+            Handed handed,
+            MultiValueMap<String, String> typed,
+            ObjectNode data,
+            Function<ObjectNode, String> act,
+            Model model) {
+        String action = typed.getFirst(FormBody.ACTION);
+        if ("discard".equals(action)) {
+            drafts.drop(handed);
+            return again(around);
+        }
+        drafts.keep(handed, data);
+        if ("draft".equals(action)) {
+            return again(around);
+        }
+        List<String> warnings =
+                around.warnings().apply(data).stream().map(Around.Warning::text).toList();
+        // the button that everybody presses is no answer to a question
+        boolean answered =
+                "anyway".equals(action) && typed.getOrDefault(WARNED, List.of()).containsAll(warnings);
+        boolean asks = !warnings.isEmpty() && !answered;
+        String next = Objects.requireNonNull(transaction.execute(status -> {
+            String there = act.apply(data);
+            if (asks) {
+                // nobody is asked whether to go on with what is refused afterwards
+                status.setRollbackOnly();
+            } else {
+                drafts.drop(handed);
+            }
+            return there;
+        }));
+        return asks ? edited(around, handed, typed, List.of(), model) : next;
+    }
+
+    private String again(Around around) {
+        String query = opened();
+        return "redirect:" + around.path() + (query.isEmpty() || around.path().contains("?") ? "" : "?" + query);
+    }
+
+    private String opened() {
+        String sent = asked.getParameter(OPENED);
+        String query = sent == null ? asked.getQueryString() : sent;
+        return query != null && QUERY.matcher(query).matches() ? query : "";
+    }
+
+    private static MultiValueMap<String, String> typed(NativeWebRequest request) {
+        MultiValueMap<String, String> typed = new LinkedMultiValueMap<>();
+        request.getParameterMap().forEach((name, values) -> typed.addAll(name, List.of(values)));
+        return typed;
+    }
+
+    private static MultiValueMap<String, MultipartFile> files(NativeWebRequest request) {
+        MultipartRequest multipart = request.getNativeRequest(MultipartRequest.class);
+        return multipart == null ? new LinkedMultiValueMap<>() : multipart.getMultiFileMap();
+    }
+
+    private static void answer(NativeWebRequest request, HttpStatus status) {
+        Objects.requireNonNull(request.getNativeResponse(HttpServletResponse.class))
+                .setStatus(status.value());
+    }
+
+    private String edited(
+            Around around, Handed handed, MultiValueMap<String, String> typed, List<FieldError> errors, Model model) {
+        ObjectNode data = FormBody.edit(handed.schema(), typed, handed.initial());
+        ObjectNode shown = FormData.overlay(handed.schema(), data, handed.initial());
+        return show(around, handed, shown, drafts.find(handed), errors, model);
+    }
+
+    private String show(
+            Around around,
+            Handed handed,
+            ObjectNode data,
+            Optional<StartDrafts.Draft> kept,
+            List<FieldError> errors,
+            Model model) {
+        model.addAttribute("around", around);
+        // nobody is asked whether to go on with what cannot be done at all
+        model.addAttribute(
+                "warnings",
+                model.containsAttribute("refused")
+                        ? List.of()
+                        : around.warnings().apply(data).stream()
+                                .filter(it -> it.beside(errors))
+                                .toList());
+        model.addAttribute("mends", !errors.isEmpty());
+        model.addAttribute("topic", handed.topic().toString());
+        model.addAttribute("opened", opened());
+        model.addAttribute("kept", kept.map(StartDrafts.Draft::savedAt).orElse(null));
+        model.addAttribute(
+                "form", browser.view(handed, data, errors, around.initiative(), LocaleContextHolder.getLocale()));
+        return PAGE;
+    }
+}

@@ -1,0 +1,102 @@
+package org.hito.workflow.task;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.document.Documents;
+import org.hito.document.UploadDocument;
+import org.hito.form.FieldError;
+import org.hito.form.FieldType;
+import org.hito.form.FormBody;
+import org.hito.form.FormDocument;
+import org.hito.form.FormSchema;
+import org.hito.form.FormView;
+import org.hito.workflow.task.TaskForms.Handed;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.stereotype.Component;
+import org.springframework.util.MultiValueMap;
+import org.springframework.web.multipart.MultipartFile;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Between the HTML of a form and its data: parameters and uploaded files in, a view out. */
+@Component
+public class TaskBrowserForm {
+
+    private final UploadDocument upload;
+    private final Documents documents;
+    private final MessageSource messages;
+
+    TaskBrowserForm(UploadDocument upload, Documents documents, MessageSource messages) {
+        this.upload = upload;
+        this.documents = documents;
+        this.messages = messages;
+    }
+
+    /** Parameters of a page that takes no files. */
+    public MultiValueMap<String, String> typed(MultiValueMap<String, String> params) {
+        return TypedForm.plain(params);
+    }
+
+    /** Parameters of the page, uploaded files stored and named under their field. */
+    public MultiValueMap<String, String> withUploads(
+            Handed handed,
+            MultiValueMap<String, String> params,
+            MultiValueMap<String, MultipartFile> files,
+            @Nullable UUID initiative) {
+        MultiValueMap<String, String> all = TypedForm.plain(params);
+        if (initiative != null) {
+            files.forEach((field, sent) -> sent.stream()
+                    .filter(file -> !file.isEmpty())
+                    .forEach(file -> all.add(field, store(handed, initiative, file))));
+        }
+        return all;
+    }
+
+    public ObjectNode decode(FormSchema schema, MultiValueMap<String, String> params, ObjectNode initial) {
+        return FormBody.decode(schema, params, initial);
+    }
+
+    public FormView view(
+            Handed handed, ObjectNode data, List<FieldError> errors, @Nullable UUID initiative, Locale locale) {
+        return FormView.of(handed.schema(), data, errors, id -> document(initiative, id), messages, locale)
+                .telling(told(handed, initiative));
+    }
+
+    /** What other forms have asked, with the documents among it. */
+    private Map<String, FormView.Known> told(Handed handed, @Nullable UUID initiative) {
+        Map<String, FormView.Known> told = new HashMap<>(handed.known());
+        told.replaceAll((path, known) -> handed.schema()
+                .field(path)
+                .filter(it -> it.type() == FieldType.FILES)
+                .map(it -> new FormView.Known(
+                        known.answer(),
+                        known.source(),
+                        known.answer()
+                                .valueStream()
+                                .flatMap(id -> document(initiative, id.asString("")).stream())
+                                .toList()))
+                .orElse(known));
+        return told;
+    }
+
+    private Optional<FormDocument> document(@Nullable UUID initiative, String id) {
+        return initiative == null
+                ? Optional.empty()
+                : documents.views(initiative, List.of(id)).stream()
+                        .findFirst()
+                        .map(it -> new FormDocument(
+                                it.id().toString(),
+                                it.name(),
+                                Math.max(1, it.size() / 1024) + " KB",
+                                "/documents/" + it.id()));
+    }
+
+    private String store(Handed handed, UUID initiative, MultipartFile file) {
+        String name = Optional.ofNullable(file.getOriginalFilename()).orElse("");
+        return upload.stream(initiative, name, file, handed.reference()).id().toString();
+    }
+}

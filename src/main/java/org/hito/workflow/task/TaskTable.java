@@ -1,0 +1,376 @@
+package org.hito.workflow.task;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.platform.ReadOnce;
+import org.hito.workflow.engine.DeployedForms.DeployedForm;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** The projection of tasks in the database. */
+@Component
+class TaskTable {
+
+    static final Instant NO_DUE = Instant.parse("9999-12-31T00:00:00Z");
+
+    private final JdbcClient jdbc;
+
+    TaskTable(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** One statement: the task and whom it is for. */
+    /** What opens while its initiative is on hold rests with everything else there. */
+    void insert(TaskRow task, Collection<String> audience) {
+        jdbc.sql(
+                        """
+                        WITH task AS (
+                          INSERT INTO inbox_task (id, process, process_definition, process_instance, business_key, element, form,
+                              initiative, project, seat, created, due, due_order, state, held)
+                          VALUES (:id, :process, :definition, :instance, :key, :element, :form,
+                              :initiative, :project, :seat, :created, :due, :dueOrder, 'OPEN',
+                              EXISTS (SELECT 1 FROM initiative n WHERE n.id = :initiative AND n.status = 'ON_HOLD'))
+                          RETURNING id, CASE WHEN NOT held THEN due_order END AS due, project,
+                            CASE WHEN project IS NOT NULL THEN process END AS process)
+                        INSERT INTO inbox_audience (task, key, due, process, project)
+                        SELECT task.id, wanted, task.due, task.process, task.project FROM task, unnest(:audience::text[]) AS wanted
+                        """)
+                .param("id", task.id())
+                .param("process", task.process())
+                .param("definition", task.processDefinition())
+                .param("instance", task.processInstance())
+                .param("key", task.businessKey())
+                .param("element", task.element())
+                .param("form", task.form())
+                .param("initiative", task.initiative())
+                .param("project", task.project())
+                .param("seat", task.seat())
+                .param("created", Timestamp.from(task.created()))
+                .param("due", task.due() == null ? null : Timestamp.from(task.due()))
+                .param("dueOrder", Timestamp.from(task.due() == null ? NO_DUE : task.due()))
+                .param("audience", audience.toArray(String[]::new))
+                .update();
+    }
+
+    /** The task with whom it is for, its draft and what was entered before, in one statement. */
+    Optional<TaskInHand> find(String id) {
+        return ReadOnce.read(new One(id), () -> jdbc.sql(
+                        """
+                        SELECT t.*, d.data AS draft, d.saved_at, e.data AS entered,
+                          (SELECT array_agg(a.key) FROM inbox_audience a WHERE a.task = t.id) AS audience
+                        FROM inbox_task t LEFT JOIN inbox_draft d ON d.task = t.id
+                        LEFT JOIN LATERAL (
+                          SELECT * FROM inbox_entry e WHERE e.initiative = t.initiative AND e.form = t.form AND t.seat IS NULL
+                            AND e.business_key = t.business_key AND e.process = t.process
+                          ORDER BY e.at DESC, e.id LIMIT 1) e ON true
+                        WHERE t.id = ?
+                        """)
+                .param(id)
+                .query((row, n) -> new TaskInHand(
+                        ROW.mapRow(row, n),
+                        List.of((String[]) row.getArray("audience").getArray()),
+                        row.getString("entered"),
+                        row.getString("draft"),
+                        instant(row, "saved_at")))
+                .optional());
+    }
+
+    private record One(String id) {}
+
+    List<TaskRow> page(
+            Audience.Answers answers,
+            MyTasks.Scope scope,
+            @Nullable UUID initiative,
+            @Nullable Instant afterDue,
+            @Nullable String afterId,
+            int rows) {
+        var query =
+                answers.bind(jdbc.sql(TasksOfPerson.sql(answers, initiative != null, scope, afterId != null, rows)));
+        query = initiative == null ? query : query.param("initiative", initiative);
+        query = afterId == null || afterDue == null
+                ? query
+                : query.param("afterDue", Timestamp.from(afterDue)).param("afterId", afterId);
+        return query.query(ROW).list();
+    }
+
+    /** @param days beginnings of days that follow one another, and the end of the last */
+    List<TaskRow> ofDays(Audience.Answers answers, List<Instant> days, Set<String> without, int rows) {
+        String[] bounds = days.stream().map(Instant::toString).toArray(String[]::new);
+        return answers.bind(jdbc.sql(TasksOfPerson.ofDays(answers)))
+                .param("first", bounds[0])
+                .param("last", bounds[bounds.length - 1])
+                .param("begins", Arrays.copyOf(bounds, bounds.length - 1))
+                .param("ends", Arrays.copyOfRange(bounds, 1, bounds.length))
+                .param("without", without.toArray(String[]::new))
+                .param("rows", rows)
+                .query(ROW)
+                .list();
+    }
+
+    /** How many tasks wait for the person, counted no further than the cap. */
+    int count(Audience.Answers answers, int cap) {
+        return answers.bind(jdbc.sql(TasksOfPerson.count(answers, cap)))
+                .query(Integer.class)
+                .single();
+    }
+
+    List<TaskRow> openOf(String businessKey, @Nullable UUID seat) {
+        return jdbc.sql(
+                        "SELECT * FROM inbox_task WHERE state = 'OPEN' AND business_key = :key AND (:seat::uuid IS NULL OR seat = :seat::uuid)")
+                .param("key", businessKey)
+                .param("seat", seat)
+                .query(ROW)
+                .list();
+    }
+
+    List<TaskRow> openIn(Collection<UUID> initiatives) {
+        return jdbc.sql("SELECT * FROM inbox_task WHERE state = 'OPEN' AND initiative = ANY (?) ORDER BY due_order, id")
+                .param(initiatives.toArray(UUID[]::new))
+                .query(ROW)
+                .list();
+    }
+
+    List<TaskRow> all(Collection<String> tasks) {
+        return jdbc.sql("SELECT * FROM inbox_task WHERE id = ANY (?)")
+                .param(tasks.toArray(String[]::new))
+                .query(ROW)
+                .list();
+    }
+
+    List<UUID> ofProjects(Collection<UUID> projects) {
+        return jdbc.sql("SELECT id::uuid FROM inbox_task WHERE project = ANY (?)")
+                .param(projects.toArray(UUID[]::new))
+                .query(UUID.class)
+                .list();
+    }
+
+    /** Whom tasks are for, by their ids. */
+    Map<String, List<String>> audiences(Collection<String> tasks) {
+        Map<String, List<String>> keys = new HashMap<>();
+        jdbc.sql("SELECT task, key FROM inbox_audience WHERE task = ANY (?) ORDER BY key")
+                .param(tasks.toArray(String[]::new))
+                .query(row -> {
+                    keys.computeIfAbsent(row.getString("task"), it -> new ArrayList<>())
+                            .add(row.getString("key"));
+                });
+        return keys;
+    }
+
+    /** What came up since a moment about the same thing, or for the whole of its initiative. */
+    List<TaskRow> openedAfter(TaskRow done, Instant since) {
+        return jdbc.sql(
+                        """
+                        SELECT * FROM inbox_task WHERE state = 'OPEN' AND created >= :since AND (business_key = :key
+                          OR initiative = :initiative::uuid AND project IS NOT DISTINCT FROM :project::uuid)
+                        ORDER BY due_order, created, id
+                        """)
+                .param("since", Timestamp.from(since))
+                .param("key", done.businessKey())
+                .param("initiative", done.initiative())
+                .param("project", done.project())
+                .query(ROW)
+                .list();
+    }
+
+    /** Those of the tasks that are, or were, for somebody who answers so. */
+    Set<String> forAny(Collection<String> tasks, Audience.Answers answers) {
+        return answers.bind(jdbc.sql(
+                        "SELECT DISTINCT task FROM inbox_audience WHERE task = ANY (:tasks) AND " + answers.to("key")))
+                .param("tasks", tasks.toArray(String[]::new))
+                .query(String.class)
+                .set();
+    }
+
+    /** Marks the task done, keeps its entry and drops its draft in one statement; false if somebody else was quicker. */
+    boolean done(String id, UUID person, Instant at, UUID entry, DeployedForm form, String data) {
+        return jdbc.sql(
+                                """
+                                WITH done AS (
+                                  UPDATE inbox_task SET state = 'DONE', done_at = :at, done_by = :person, assignee = :person
+                                  WHERE id = :id AND state = 'OPEN' AND NOT held AND (assignee IS NULL OR assignee = :person)
+                                  RETURNING *
+                                ), kept AS (
+                                  INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at)
+                                  SELECT :entry, id, process, element, form, :deployment, :version, business_key, initiative, :data, :person, :at
+                                  FROM done
+                                ), undrafted AS (
+                                  DELETE FROM inbox_draft USING done WHERE inbox_draft.task = done.id
+                                )
+                                SELECT count(*) FROM done
+                                """)
+                        .param("at", Timestamp.from(at))
+                        .param("person", person)
+                        .param("id", id)
+                        .param("entry", entry)
+                        .param("deployment", form.deployment())
+                        .param("version", form.version())
+                        .param("data", data)
+                        .query(Integer.class)
+                        .single()
+                == 1;
+    }
+
+    /** Marks a task done whose content lies elsewhere: a ballot. */
+    void doneElsewhere(String id, @Nullable UUID person, Instant at) {
+        jdbc.sql(
+                        "UPDATE inbox_task SET state = 'DONE', done_at = :at, done_by = :person WHERE id = :id AND state = 'OPEN'")
+                .param("at", Timestamp.from(at))
+                .param("person", person)
+                .param("id", id)
+                .update();
+    }
+
+    void draft(String id, UUID person, Instant at, String data) {
+        jdbc.sql(
+                        """
+                        INSERT INTO inbox_draft (task, data, saved_by, saved_at) VALUES (?, ?, ?, ?)
+                        ON CONFLICT (task) DO UPDATE SET data = excluded.data, saved_by = excluded.saved_by, saved_at = excluded.saved_at
+                        """)
+                .params(id, data, person, Timestamp.from(at))
+                .update();
+    }
+
+    void cancelled(String id) {
+        jdbc.sql("UPDATE inbox_task SET state = 'CANCELLED' WHERE id = ? AND state = 'OPEN'")
+                .param(id)
+                .update();
+    }
+
+    /** False if the task is not free any more. */
+    boolean assign(String id, UUID person) {
+        return jdbc.sql(
+                                "UPDATE inbox_task SET assignee = :person WHERE id = :id AND state = 'OPEN' AND (assignee IS NULL OR assignee = :person)")
+                        .param("person", person)
+                        .param("id", id)
+                        .update()
+                == 1;
+    }
+
+    boolean release(String id, UUID person) {
+        return jdbc.sql("UPDATE inbox_task SET assignee = NULL WHERE id = ? AND state = 'OPEN' AND assignee = ?")
+                        .params(id, person)
+                        .update()
+                == 1;
+    }
+
+    void release(UUID person) {
+        jdbc.sql("UPDATE inbox_task SET assignee = NULL WHERE state = 'OPEN' AND assignee = ?")
+                .param(person)
+                .update();
+    }
+
+    void release(Collection<UUID> people, String audience) {
+        jdbc.sql(
+                        """
+                        UPDATE inbox_task SET assignee = NULL WHERE state = 'OPEN' AND assignee = ANY (?)
+                          AND id IN (SELECT task FROM inbox_audience WHERE key = ?)
+                        """)
+                .params(people.toArray(UUID[]::new), audience)
+                .update();
+    }
+
+    /** Others have it from now on, without what was typed before. */
+    void address(String id, Collection<String> keys) {
+        jdbc.sql(
+                        """
+                        WITH before AS (DELETE FROM inbox_audience WHERE task = :task AND key <> ALL (:keys)),
+                          untaken AS (UPDATE inbox_task SET assignee = NULL WHERE id = :task),
+                          undrafted AS (DELETE FROM inbox_draft WHERE task = :task)
+                        INSERT INTO inbox_audience (task, key, due, process, project)
+                        SELECT id, wanted, CASE WHEN state = 'OPEN' AND NOT held THEN due_order END,
+                          CASE WHEN project IS NOT NULL THEN process END, project
+                        FROM inbox_task, unnest(:keys::text[]) AS wanted WHERE id = :task
+                        ON CONFLICT DO NOTHING
+                        """)
+                .param("task", id)
+                .param("keys", keys.toArray(String[]::new))
+                .update();
+    }
+
+    void handOn(String businessKey, UUID from, UUID to) {
+        jdbc.sql(
+                        """
+                        WITH open AS (SELECT id FROM inbox_task WHERE state = 'OPEN' AND business_key = :key),
+                          untaken AS (UPDATE inbox_task SET assignee = NULL WHERE id IN (SELECT id FROM open) AND assignee = :from)
+                        UPDATE inbox_audience SET key = :after WHERE key = :before AND task IN (SELECT id FROM open)
+                        """)
+                .param("key", businessKey)
+                .param("from", from)
+                .param("before", Audience.key(Audience.OWNER, from))
+                .param("after", Audience.key(Audience.OWNER, to))
+                .update();
+    }
+
+    List<TaskRow> openAt(String process, Collection<String> elements) {
+        return jdbc.sql(
+                        "SELECT * FROM inbox_task WHERE state = 'OPEN' AND process = ? AND element = ANY (?) ORDER BY id")
+                .params(process, elements.toArray(String[]::new))
+                .query(ROW)
+                .list();
+    }
+
+    Set<UUID> projects(String process, String key) {
+        return ReadOnce.read(new ProjectsOf(process, key), () -> jdbc.sql(
+                        """
+                                SELECT DISTINCT a.project FROM inbox_audience a JOIN inbox_task t ON t.id = a.task
+                                WHERE a.key = ? AND a.process = ? AND a.project IS NOT NULL AND t.state <> 'CANCELLED'
+                                """)
+                .params(key, process)
+                .query(UUID.class)
+                .set());
+    }
+
+    private record ProjectsOf(String process, String key) {}
+
+    void hold(UUID initiative, boolean held) {
+        jdbc.sql("UPDATE inbox_task SET held = ? WHERE initiative = ? AND state = 'OPEN'")
+                .params(held, initiative)
+                .update();
+    }
+
+    void due(String process, String businessKey, Instant due) {
+        jdbc.sql(
+                        "UPDATE inbox_task SET due = :due, due_order = :due WHERE state = 'OPEN' AND process = :process AND business_key = :key")
+                .param("due", Timestamp.from(due))
+                .param("process", process)
+                .param("key", businessKey)
+                .update();
+    }
+
+    private static final RowMapper<TaskRow> ROW = (ResultSet row, int n) -> new TaskRow(
+            row.getString("id"),
+            row.getString("process"),
+            row.getString("process_definition"),
+            row.getString("process_instance"),
+            row.getString("business_key"),
+            row.getString("element"),
+            row.getString("form"),
+            row.getObject("initiative", UUID.class),
+            row.getObject("project", UUID.class),
+            row.getObject("seat", UUID.class),
+            row.getObject("assignee", UUID.class),
+            row.getTimestamp("created").toInstant(),
+            instant(row, "due"),
+            TaskRow.State.valueOf(row.getString("state")),
+            row.getBoolean("held"),
+            instant(row, "done_at"),
+            row.getObject("done_by", UUID.class));
+
+    private static @Nullable Instant instant(ResultSet row, String column) throws SQLException {
+        Timestamp at = row.getTimestamp(column);
+        return at == null ? null : at.toInstant();
+    }
+}

@@ -1,0 +1,180 @@
+package org.hito.workflow.task;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.initiative.Initiatives;
+import org.hito.workflow.task.MyTasks.Named;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Tells of every task what it is about, for all lists in which tasks stand: a step has the same name in every project. */
+@Component
+public class TaskThings {
+
+    /** @param subject what its process tells about it: the condition, the firm, the matter that is voted */
+    public record Thing(@Nullable String subject, @Nullable Named project, @Nullable Named initiative) {
+
+        /** The narrowest first, and nothing twice. */
+        public String said() {
+            return joined(subject, name(project), name(initiative));
+        }
+
+        /** The same on a page of the initiative, whose name stands above and need not end a title. */
+        public String saidInInitiative() {
+            String end = ": " + name(initiative);
+            String there = subject != null && subject.endsWith(end)
+                    ? subject.substring(0, subject.length() - end.length())
+                    : subject;
+            return joined(there, name(project));
+        }
+
+        /** The same on a page of the project. */
+        public String saidInProject() {
+            return joined(subject);
+        }
+
+        private static @Nullable String name(@Nullable Named named) {
+            return named == null ? null : named.name();
+        }
+
+        private static String joined(@Nullable String... parts) {
+            List<String> said = new ArrayList<>();
+            Stream.of(parts)
+                    .filter(Objects::nonNull)
+                    .filter(part -> said.stream().noneMatch(before -> before.contains(part)))
+                    .forEach(said::add);
+            return String.join(" · ", said);
+        }
+    }
+
+    private final TaskTable table;
+    private final TaskNames names;
+    private final Initiatives initiatives;
+    private final SingletonSupplier<List<ProjectNames>> projects;
+    private final SingletonSupplier<List<TaskSubjects>> subjects;
+
+    TaskThings(
+            TaskTable table,
+            TaskNames names,
+            Initiatives initiatives,
+            ObjectProvider<ProjectNames> projects,
+            ObjectProvider<TaskSubjects> subjects) {
+        this.table = table;
+        this.names = names;
+        this.initiatives = initiatives;
+        this.projects = SingletonSupplier.of(() -> projects.stream().toList());
+        this.subjects = SingletonSupplier.of(() -> subjects.stream().toList());
+    }
+
+    /** By the id of the task. */
+    public Map<String, Thing> of(List<TaskRow> rows) {
+        Map<UUID, String> initiativeNames = initiatives.names(rows.stream()
+                .map(TaskRow::initiative)
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList());
+        Map<UUID, String> projectNames = projectNames(rows);
+        Map<String, String> told = told(rows);
+        return rows.stream()
+                .collect(Collectors.toMap(
+                        TaskRow::id,
+                        row -> new Thing(
+                                told.get(row.id()),
+                                named(row.project(), projectNames),
+                                named(row.initiative(), initiativeNames))));
+    }
+
+    /** What these tasks are or were about, their initiatives included, by their ids. */
+    public Map<String, String> said(Collection<String> tasks) {
+        return tasks.isEmpty()
+                ? Map.of()
+                : of(table.all(tasks)).entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, it -> it.getValue().said()));
+    }
+
+    /**
+     * The same behind the name of the step, for whoever has nothing but the ids.
+     *
+     * @param titles says in the reader's language what a task is about
+     */
+    public Map<String, String> named(Collection<String> tasks, UnaryOperator<String> titles) {
+        if (tasks.isEmpty()) {
+            return Map.of();
+        }
+        List<TaskRow> rows = table.all(tasks);
+        Map<String, Thing> things = of(rows);
+        return rows.stream()
+                .collect(Collectors.toMap(
+                        TaskRow::id,
+                        it -> Thing.joined(
+                                names.of(it),
+                                titles.apply(Objects.requireNonNull(things.get(it.id()))
+                                        .said()))));
+    }
+
+    /** What these tasks are or were about in their initiative, by their ids: just as lists of open ones say it. */
+    public Map<String, String> subjects(Collection<String> tasks) {
+        if (tasks.isEmpty()) {
+            return Map.of();
+        }
+        List<TaskRow> rows = table.all(tasks);
+        Map<UUID, String> projectNames = projectNames(rows);
+        Map<String, String> told = told(rows);
+        Map<String, String> said = new HashMap<>();
+        rows.forEach(row -> said.put(
+                row.id(),
+                Thing.joined(
+                        names.step(row).orElse(null),
+                        told.get(row.id()),
+                        row.project() == null ? null : projectNames.get(row.project()))));
+        said.values().removeIf(String::isEmpty);
+        return said;
+    }
+
+    /** Ids of the tasks that these projects have or had: histories keep a task, and name its project. */
+    public List<UUID> ofProjects(Collection<UUID> projects) {
+        return projects.isEmpty() ? List.of() : table.ofProjects(projects);
+    }
+
+    /** Nothing is asked where no task is about a project. */
+    private Map<UUID, String> projectNames(List<TaskRow> rows) {
+        Set<UUID> ids =
+                rows.stream().map(TaskRow::project).filter(Objects::nonNull).collect(Collectors.toSet());
+        return ids.isEmpty()
+                ? Map.of()
+                : projects.obtain().stream()
+                        .flatMap(it -> it.names(ids).entrySet().stream())
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** Nothing is asked where no task is of a process that tells. */
+    private Map<String, String> told(List<TaskRow> rows) {
+        Map<String, String> all = new HashMap<>();
+        subjects.obtain().forEach(teller -> {
+            List<TaskRow> its = rows.stream()
+                    .filter(row -> teller.processes().contains(row.process()))
+                    .toList();
+            if (!its.isEmpty()) {
+                all.putAll(teller.ofTasks(its));
+            }
+        });
+        return all;
+    }
+
+    private static @Nullable Named named(@Nullable UUID id, Map<UUID, String> names) {
+        String name = id == null ? null : names.get(id);
+        return id == null || name == null ? null : new Named(id, name);
+    }
+}

@@ -1,0 +1,123 @@
+package org.hito.workflow.task;
+
+/**
+ * The statement that lists open tasks of a person by their day. However many others there are, it reads about as many as it shows:
+ * it begins with what the person answers to, with what the person has taken, or with the tasks of the one initiative that is asked
+ * for.
+ */
+final class TasksOfPerson {
+
+    private static final String MINE = "t.assignee = :person";
+    private static final String AVAILABLE = "t.assignee IS NULL";
+    private static final String FREE = "(" + MINE + " OR " + AVAILABLE + ")";
+
+    private static final String KEYS = "unnest(CAST((SELECT :keys) AS text[]))";
+
+    private static final String ROWS = "inbox_audience";
+
+    /** Those of a role on one day, in their order: few enough to be sorted before anything else is asked of them. */
+    private static final String OF_DAY =
+            """
+            (SELECT * FROM inbox_audience d WHERE split_part(d.key, '@', 1) = held.role AND d.due >= one.begins AND d.due < one.ends
+              ORDER BY d.due, d.task OFFSET 0)""";
+
+    /** Of each key no more than is shown, and then the first of all these. */
+    private static final String OF_ALL =
+            """
+            SELECT t.* FROM inbox_task t WHERE t.id IN (%s) ORDER BY t.due_order, t.id LIMIT :rows
+            """;
+
+    private static final String BY_KEY =
+            """
+            SELECT first.task FROM %s AS wanted (key) CROSS JOIN LATERAL (
+              SELECT a.task FROM inbox_audience a JOIN inbox_task t ON t.id = a.task AND %s
+              WHERE a.key = wanted.key AND a.due IS NOT NULL %s ORDER BY a.due, a.task LIMIT :rows) AS first
+            """;
+
+    /** Where teams or groups are too many to name, each role goes through its tasks until enough of them are the person's. */
+    private static final String BY_ROLE =
+            """
+            SELECT first.task FROM unnest(CAST((SELECT :roles) AS text[])) AS held (role) CROSS JOIN LATERAL (
+              SELECT a.task FROM %s a JOIN inbox_task t ON t.id = a.task AND %s
+              WHERE split_part(a.key, '@', 1) = held.role AND a.due IS NOT NULL %s AND %s
+              ORDER BY a.due, a.task LIMIT :rows) AS first
+            """;
+
+    private static final String OF_FEW =
+            """
+            SELECT t.* FROM inbox_task t WHERE t.state = 'OPEN' AND NOT t.held AND %s AND %s %s
+              AND EXISTS (SELECT 1 FROM inbox_audience a WHERE a.task = t.id AND %s)
+            ORDER BY t.due_order, t.id LIMIT :rows
+            """;
+
+    private TasksOfPerson() {}
+
+    /**
+     * Asks for what the answers bind.
+     *
+     * @param ofInitiative only those of {@code :initiative}
+     * @param scope whether those that the person has taken, those that are free, or both
+     * @param goesOn only those after {@code :afterDue} and {@code :afterId}
+     */
+    static String sql(Audience.Answers answers, boolean ofInitiative, MyTasks.Scope scope, boolean goesOn, int rows) {
+        return atMost(rows, sql(answers, ofInitiative, scope, goesOn));
+    }
+
+    /**
+     * Planning these takes longer than answering them, and PostgreSQL keeps a plan only where no parameter would make it cheaper. So the
+     * limit is written out, and who asks and how many keys there are is hidden in subqueries.
+     */
+    private static String atMost(int rows, String sql) {
+        return sql.replace(":rows", String.valueOf(rows)).replace(":person", "(SELECT :person)");
+    }
+
+    private static String sql(Audience.Answers answers, boolean ofInitiative, MyTasks.Scope scope, boolean goesOn) {
+        String which =
+                switch (scope) {
+                    case MINE -> MINE;
+                    case AVAILABLE -> AVAILABLE;
+                    case BOTH -> FREE;
+                };
+        if (ofInitiative || scope == MyTasks.Scope.MINE) {
+            return OF_FEW.formatted(
+                    ofInitiative ? "t.initiative = :initiative" : MINE,
+                    which,
+                    goesOn ? "AND (t.due_order, t.id) > (:afterDue, :afterId)" : "",
+                    answers.to("a.key"));
+        }
+        return OF_ALL.formatted(
+                first(answers, KEYS, ROWS, goesOn ? "AND (a.due, a.task) > (:afterDue, :afterId)" : "", which));
+    }
+
+    /** The first {@code :rows} of each key on each of the days from {@code :begins} to {@code :ends}, without those of some forms; most keys have none. */
+    static String ofDays(Audience.Answers answers) {
+        return """
+               WITH used AS MATERIALIZED (SELECT key FROM unnest(:keys) AS known (key) WHERE EXISTS (SELECT 1 FROM inbox_audience a
+                 WHERE a.key = known.key AND a.due >= :first::timestamptz AND a.due < :last::timestamptz))
+               SELECT t.* FROM inbox_task t WHERE t.id IN (
+                 SELECT its.task FROM unnest(:begins::timestamptz[], :ends::timestamptz[]) AS one (begins, ends) CROSS JOIN LATERAL (%s) AS its)
+               ORDER BY t.due_order, t.id
+               """
+                .formatted(first(
+                        answers,
+                        "used",
+                        OF_DAY,
+                        "AND a.due >= one.begins AND a.due < one.ends",
+                        FREE + " AND t.form <> ALL (:without)"));
+    }
+
+    /** Counts them, no further than the cap. */
+    static String count(Audience.Answers answers, int cap) {
+        return atMost(
+                cap,
+                "SELECT least(count(DISTINCT task), :rows) FROM (" + first(answers, KEYS, ROWS, "", FREE)
+                        + ") AS counted");
+    }
+
+    private static String first(Audience.Answers answers, String keys, String rows, String on, String which) {
+        String byKey = BY_KEY.formatted(keys, which, on);
+        return answers.inMany()
+                ? byKey + " UNION ALL " + BY_ROLE.formatted(rows, which, on, Audience.HELD.formatted("a.key"))
+                : byKey;
+    }
+}

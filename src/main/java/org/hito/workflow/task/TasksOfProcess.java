@@ -1,0 +1,74 @@
+package org.hito.workflow.task;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Who did the tasks of a process, for following it; for whoever may see the initiative it belongs to. */
+@Component
+public class TasksOfProcess {
+
+    /**
+     * A task that is open or done.
+     *
+     * @param assignee who has it now, or null
+     * @param seat set for a ballot, which is read on the page of its round
+     */
+    public record TaskTrace(
+            String id,
+            String element,
+            boolean open,
+            @Nullable UUID seat,
+            @Nullable UUID assignee,
+            Instant created,
+            @Nullable UUID doneBy,
+            @Nullable Instant doneAt) {}
+
+    private final JdbcClient jdbc;
+
+    TasksOfProcess(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** Tasks of an element, oldest first; cancelled ones are left out. */
+    public List<TaskTrace> at(String processInstance, String element) {
+        return jdbc.sql(
+                        """
+                        SELECT id, element, state = 'OPEN' AS open, seat, assignee, created, done_by, done_at FROM inbox_task
+                        WHERE process_instance = ? AND element = ? AND state <> 'CANCELLED' ORDER BY created, id
+                        """)
+                .params(processInstance, element)
+                .query(Rows.of(TaskTrace.class))
+                .list();
+    }
+
+    /** A task of a process, by when it came up. */
+    public record TaskOf(String id, String processInstance, String element, Instant created) {}
+
+    /** All tasks that these processes ever had. */
+    public List<TaskOf> of(Collection<String> processInstances) {
+        return jdbc.sql(
+                        "SELECT id, process_instance, element, created FROM inbox_task WHERE process_instance = ANY (?) ORDER BY created, id")
+                .param(processInstances.toArray(String[]::new))
+                .query(Rows.of(TaskOf.class))
+                .list();
+    }
+
+    /** Keys of everything that ever had a task in an initiative. */
+    public Set<String> keysIn(UUID initiative) {
+        return jdbc.sql(
+                        """
+                        SELECT business_key FROM inbox_entry WHERE initiative = :initiative
+                        UNION SELECT business_key FROM inbox_task WHERE initiative = :initiative AND state = 'OPEN'
+                        """)
+                .param("initiative", initiative)
+                .query(String.class)
+                .set();
+    }
+}

@@ -1,0 +1,125 @@
+package org.hito.workflow.task;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.web.Moments;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** What comes after a step that somebody did: the next one of the same thing if it is theirs, and what others do now. */
+@Component
+public class WhatFollows {
+
+    private static final String SAID = "inbox.now.";
+
+    /**
+     * @param task that the acting person may go on with, or null
+     * @param said what happens now, in the reader's language
+     */
+    public record Following(@Nullable String task, String said) {}
+
+    /** Tells for whom an open task waits; implemented where the holders of all roles are known. */
+    public interface Doers {
+
+        /** Their names, in order. */
+        List<String> named(TaskRow open);
+    }
+
+    /** Ours: more names say less than none. */
+    private static final int MOST_NAMES = 3;
+
+    private final MyTasks myTasks;
+    private final TaskTable table;
+    private final TaskForms forms;
+    private final TaskNames names;
+    private final TaskThings things;
+    private final ObjectProvider<Doers> doers;
+    private final Audience audience;
+    private final CurrentActor currentActor;
+    private final Moments moments;
+    private final MessageSource messages;
+
+    WhatFollows(
+            MyTasks myTasks,
+            TaskTable table,
+            TaskForms forms,
+            TaskNames names,
+            TaskThings things,
+            ObjectProvider<Doers> doers,
+            Audience audience,
+            CurrentActor currentActor,
+            Moments moments,
+            MessageSource messages) {
+        this.myTasks = myTasks;
+        this.table = table;
+        this.forms = forms;
+        this.names = names;
+        this.things = things;
+        this.doers = doers;
+        this.audience = audience;
+        this.currentActor = currentActor;
+        this.moments = moments;
+        this.messages = messages;
+    }
+
+    /** @param done task that the acting person has just completed */
+    public Following after(String done) {
+        TaskRow row = myTasks.inHand(done).row();
+        Optional<String> next = table.openOf(row.businessKey(), null).stream()
+                .filter(this::offered)
+                .map(TaskRow::id)
+                .findFirst();
+        if (next.isPresent()) {
+            return new Following(next.get(), say("inbox.completed.next"));
+        }
+        Instant since = row.doneAt();
+        // Whoever answers for a seat does not see the work that their answer sets off.
+        List<TaskRow> opened = since == null || row.seat() != null ? List.of() : table.openedAfter(row, since);
+        return new Following(null, opened.isEmpty() ? say("inbox.completed") : now(opened.get(0)));
+    }
+
+    private boolean offered(TaskRow row) {
+        UUID person = currentActor.person();
+        return !row.held()
+                && (row.assignee() == null || row.assignee().equals(person))
+                && forms.handler(row.form()).map(FormHandler::offeredNext).orElse(true)
+                && table.find(row.id())
+                        .filter(it -> audience.answers(person, it.audience()))
+                        .isPresent();
+    }
+
+    /** Steps of which people ask until when have a sentence of their own. */
+    private String now(TaskRow opened) {
+        String own = SAID + opened.kebab() + (opened.due() == null ? ".open" : "");
+        String day = opened.due() == null ? "" : moments.day(opened.due());
+        String said = messages.getMessage(own, new Object[] {day}, "", LocaleContextHolder.getLocale());
+        return said == null || said.isEmpty() ? next(opened, day) : said;
+    }
+
+    /** What it is about, who does it and until when, as far as it is known. */
+    private String next(TaskRow opened, String day) {
+        String about = things.of(List.of(opened)).values().stream()
+                .map(TaskThings.Thing::saidInInitiative)
+                .collect(Collectors.joining());
+        String name = names.of(opened) + (about.isEmpty() ? "" : ": " + about);
+        List<String> who =
+                doers.stream().flatMap(it -> it.named(opened).stream()).toList();
+        String rest = Stream.concat(
+                        who.size() > MOST_NAMES ? Stream.of() : who.stream(),
+                        day.isEmpty() ? Stream.of() : Stream.of(say("inbox.follows.until", day)))
+                .collect(Collectors.joining(", "));
+        return rest.isEmpty() ? say("inbox.now", name) : say("inbox.follows", name, rest);
+    }
+
+    private String say(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

@@ -1,0 +1,21 @@
+package org.hito.workflow.task.web;
+
+import org.hito.form.activity.ActivityClasses;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** What a field that asks for an economic activity offers while somebody types; the list is public. */
+@Controller
+class NamesOfActivities {
+
+    private static final int SHOWN = 12;
+
+    /** @param q words of the name, or the beginning of the code */
+    @GetMapping("/activities/names")
+    String names(@RequestParam(defaultValue = "") String q, Model model) {
+        model.addAttribute("found", ActivityClasses.found(q, SHOWN));
+        return "form/activities";
+    }
+}

@@ -1,0 +1,71 @@
+package org.hito.workflow.task.web;
+
+import java.util.UUID;
+import org.hito.platform.NotFound;
+import org.hito.workflow.task.FormSubmission;
+import org.hito.workflow.task.SentForm;
+import org.hito.workflow.task.StartDrafts;
+import org.hito.workflow.task.TaskForms;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/** What somebody has typed so far into a start form, by API; the form itself is always handed out blank. */
+@RestController
+@RequestMapping("/api/forms/{formId}/draft")
+class StartDraftApi {
+
+    private final StartDrafts drafts;
+    private final FormSubmission submission;
+
+    StartDraftApi(StartDrafts drafts, FormSubmission submission) {
+        this.drafts = drafts;
+        this.submission = submission;
+    }
+
+    @GetMapping
+    StartDrafts.Draft read(
+            @PathVariable String formId,
+            @RequestParam(required = false) @Nullable UUID initiative,
+            @RequestParam(required = false) @Nullable UUID body,
+            @RequestParam(required = false) @Nullable UUID about) {
+        return drafts.readable(handed(formId, initiative, body, about))
+                .orElseThrow(() -> new NotFound("problem.form-no-draft"));
+    }
+
+    @PutMapping
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void keep(
+            @PathVariable String formId,
+            @RequestParam(required = false) @Nullable UUID initiative,
+            @RequestParam(required = false) @Nullable UUID body,
+            @RequestParam(required = false) @Nullable UUID about,
+            @RequestBody SentForm sent) {
+        TaskForms.Handed handed = handed(formId, initiative, body, about);
+        drafts.keepChecked(handed, submission.data(sent, formId));
+    }
+
+    @DeleteMapping
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void drop(
+            @PathVariable String formId,
+            @RequestParam(required = false) @Nullable UUID initiative,
+            @RequestParam(required = false) @Nullable UUID body,
+            @RequestParam(required = false) @Nullable UUID about) {
+        drafts.drop(handed(formId, initiative, body, about));
+    }
+
+    /** The form, asked for under the same names as when it is handed out. */
+    private TaskForms.Handed handed(
+            String formId, @Nullable UUID initiative, @Nullable UUID body, @Nullable UUID about) {
+        return drafts.handed(formId, initiative != null ? initiative : body != null ? body : about);
+    }
+}

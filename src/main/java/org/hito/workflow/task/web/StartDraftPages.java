@@ -1,0 +1,43 @@
+package org.hito.workflow.task.web;
+
+import java.util.Objects;
+import org.hito.form.FormBody;
+import org.hito.workflow.task.StartDrafts;
+import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.Topic;
+import org.hito.workflow.task.TypedForm;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Controller;
+import org.springframework.util.MultiValueMap;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** The draft that the page of a start form keeps by itself. */
+@Controller
+class StartDraftPages {
+
+    private final StartDrafts drafts;
+
+    StartDraftPages(StartDrafts drafts) {
+        this.drafts = drafts;
+    }
+
+    /** @param initiative the topic as pages named it before there were others */
+    @PostMapping("/forms/{formId}/draft")
+    ResponseEntity<Void> keep(
+            @PathVariable String formId,
+            @RequestParam(name = "_topic", required = false) @Nullable String topic,
+            @RequestParam(required = false) @Nullable String initiative,
+            @RequestParam MultiValueMap<String, String> params) {
+        Topic about = Topic.of(Objects.requireNonNullElse(topic == null ? initiative : topic, ""));
+        TaskForms.Handed handed = drafts.handed(formId, about.about()).on(about);
+        MultiValueMap<String, String> typed = TypedForm.plain(params);
+        if (topic == null) {
+            typed.remove("initiative");
+        }
+        drafts.keep(handed, FormBody.decode(handed.schema(), typed, handed.initial()));
+        return ResponseEntity.noContent().build();
+    }
+}

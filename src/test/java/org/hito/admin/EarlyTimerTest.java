@@ -1,0 +1,53 @@
+package org.hito.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.camunda.bpm.engine.runtime.Job;
+import org.hito.council.round.CouncilScene;
+import org.hito.council.round.CouncilScene.Before;
+import org.hito.platform.MovableClock;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** The engine keeps a copy of each deadline; what it closes goes by the deadline itself. */
+@HitoTest
+class EarlyTimerTest {
+
+    private static final String DEADLINE = "BoundaryEvent_RoundDeadline";
+
+    @Autowired
+    CouncilScene scene;
+
+    @Autowired
+    ExecutorTurn executor;
+
+    @Autowired
+    MovableClock clock;
+
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @Test
+    void aTimerThatComesFiveHoursEarlyClosesNothingAndComesAgain() {
+        Before council = scene.council(3);
+        Instant deadline = scene.last(council).deadline();
+        Job timer = executor.timer(council.item().toString(), DEADLINE);
+        jdbc.update("UPDATE act_ru_job SET duedate_ = duedate_ - interval '5 hours' WHERE id_ = ?", timer.getId());
+        clock.moveTo(deadline.minus(Duration.ofHours(4)));
+
+        assertThat(executor.run(timer.getId())).isFalse();
+
+        assertThat(scene.last(council).open()).isTrue();
+        Job waiting = executor.timer(council.item().toString(), DEADLINE);
+        assertThat(waiting.getDuedate().toInstant()).isEqualTo(deadline);
+        assertThat(waiting.getRetries()).as("no try was spent").isEqualTo(timer.getRetries());
+
+        clock.moveTo(deadline.plusSeconds(1));
+        assertThat(executor.run(timer.getId())).isTrue();
+        assertThat(scene.last(council).number()).as("lapsed, and called again").isEqualTo(2);
+    }
+}

@@ -1,0 +1,79 @@
+package org.hito.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
+import org.hito.council.round.CouncilScene;
+import org.hito.council.round.CouncilScene.Before;
+import org.hito.platform.MovableClock;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.web.servlet.MockMvc;
+
+/** A step that failed for the last time stops a matter: whoever can mend it is told, and whoever waits for it. */
+@HitoTest
+class IncidentTest {
+
+    private static final int TRIES = 5;
+
+    @Autowired
+    CouncilScene scene;
+
+    @Autowired
+    ExecutorTurn executor;
+
+    @Autowired
+    MovableClock clock;
+
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Test
+    void itIsToldShownAndTriedAgain() {
+        Before council = scene.council(3);
+        String round = "/rounds/" + scene.last(council).id();
+        String job = executor.timer(council.item().toString(), "BoundaryEvent_RoundDeadline")
+                .getId();
+        clock.moveTo(scene.last(council).deadline().plusSeconds(1));
+        String sound = jdbc.queryForObject("SELECT handler_cfg_ FROM act_ru_job WHERE id_ = ?", String.class, job);
+        jdbc.update("UPDATE act_ru_job SET handler_cfg_ = 'Nowhere' WHERE id_ = ?", job);
+        for (int i = 0; i < TRIES; i++) {
+            assertThat(page("admin", "/")).as("after " + i + " tries").doesNotContain("href=\"/incidents\"");
+            assertThat(executor.run(job)).isFalse();
+        }
+
+        assertThat(page("admin", "/")).contains("href=\"/incidents\"");
+        assertThat(page("admin", "/incidents")).contains("Plazo vencido", "/incidents/" + job + "/retry");
+        assertThat(page("auditor", "/incidents")).contains("Plazo vencido").doesNotContain("/retry");
+        assertThat(Answer.of(mvc, 403, get("/incidents").with(as.visitor("director"))))
+                .doesNotContain("Plazo vencido");
+        String stuck = "Un paso automático de este asunto falló";
+        assertThat(Answer.of(mvc, 200, get(round).with(as.visitor(council.chair()))))
+                .contains(stuck);
+
+        jdbc.update("UPDATE act_ru_job SET handler_cfg_ = ? WHERE id_ = ?", sound, job);
+        Answer.of(mvc, 302, post("/incidents/" + job + "/retry").with(as.visitor("admin")));
+
+        assertThat(Answer.of(mvc, 200, get(round).with(as.visitor(council.chair()))))
+                .doesNotContain(stuck);
+        assertThat(page("admin", "/")).doesNotContain("href=\"/incidents\"");
+        assertThat(executor.run(job)).isTrue();
+        assertThat(scene.last(council).number()).isEqualTo(2);
+        Answer.of(mvc, 404, post("/api/incidents/" + job + "/retry").with(as.person("admin")));
+    }
+
+    private String page(String person, String path) {
+        return Answer.of(mvc, 200, get(path).with(as.visitor(person)));
+    }
+}

@@ -1,0 +1,60 @@
+package org.hito.admin.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.List;
+import org.hito.platform.Figures;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+/** What somebody who watches Hito reads, from a port of its own. */
+@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT)
+class MetricsPortIT {
+
+    private final HttpClient browser = HttpClient.newHttpClient();
+
+    @LocalServerPort
+    int port;
+
+    @Autowired
+    List<Figures> modules;
+
+    @Autowired
+    MetricsPort asSet;
+
+    @Test
+    void tellsOfRequestsJobsMailsPoolAndCheckpoints() throws Exception {
+        assertThat(asSet.address()).as("off unless set").isZero();
+        get(port, "/sign-in");
+        get(port, "/sign-in");
+
+        MetricsPort metrics = new MetricsPort(0, modules);
+        metrics.open();
+        try {
+            assertThat(get(metrics.address(), "/metrics"))
+                    .containsPattern("(?m)^# TYPE hito_requests_total counter$")
+                    .containsPattern("(?m)^hito_requests_total ([2-9]|\\d\\d+)\\.0$")
+                    .containsPattern("(?m)^hito_jobs_stuck 0\\.0$")
+                    .containsPattern("(?m)^hito_mails_waiting \\d+\\.0$")
+                    .containsPattern("(?m)^hito_pool_active \\d+\\.0$")
+                    .containsPattern("(?m)^hito_checkpoint_age_seconds \\d+\\.0$");
+        } finally {
+            metrics.close();
+        }
+    }
+
+    private String get(int at, String path) throws Exception {
+        return browser.send(
+                        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + at + path))
+                                .build(),
+                        BodyHandlers.ofString())
+                .body();
+    }
+}

@@ -1,0 +1,150 @@
+package org.hito.admin.retention;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
+import com.jayway.jsonpath.JsonPath;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.creation.phase.CreationScene;
+import org.hito.identity.PeopleRegister;
+import org.hito.identity.PeopleRegister.NewPerson;
+import org.hito.organisation.register.ActorKind;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.hito.testing.Community;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+
+/** People are called by shorter forms of their name: those go as well, unless they could mean somebody else. */
+@HitoTest
+@AutoConfigureMockMvc
+class ErasedFormsTest {
+
+    private static final String MARK = "[borrado";
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    Community community;
+
+    @Autowired
+    PeopleRegister register;
+
+    /** Letters only, as names have them. */
+    private final String mark = UUID.randomUUID()
+            .toString()
+            .substring(0, 8)
+            .chars()
+            .mapToObj(it -> Character.toString('a' + it % 16))
+            .collect(Collectors.joining());
+
+    private final String barrientos = "Barrientos" + mark;
+    private final String cuervo = "Cuérvo" + mark;
+
+    @Test
+    void a_finding_loses_the_shorter_forms_too() {
+        UUID person = person("Yolima " + barrientos + " " + cuervo);
+        String finding = finding("Yolima " + barrientos + " no firmó. Lo dijo YOLIMA\\n" + barrientos.toUpperCase()
+                + " el lunes; la señora " + barrientos + " Cuervo" + mark + " lo negó, y Yolima volvió.");
+
+        String outlook = send(200, "admin", get("/api/people/" + person + "/erasure"), null);
+        assertThat(JsonPath.<List<String>>read(outlook, "$.words"))
+                .contains(
+                        "Yolima " + barrientos + " " + cuervo,
+                        "Yolima " + barrientos,
+                        "Yolima " + cuervo,
+                        barrientos + " " + cuervo);
+        assertThat(page(person)).contains("Yolima " + barrientos + " · ");
+
+        erase(person);
+
+        assertThat(JsonPath.<String>read(send(200, "auditor", get(finding), null), "$.words"))
+                .doesNotContainIgnoringCase(mark)
+                .matches(
+                        "\\[borrado[^]]+] no firmó\\. Lo dijo \\[borrado[^]]+] el lunes; la señora \\[borrado[^]]+] lo negó,"
+                                + " y Yolima volvió\\.");
+    }
+
+    @Test
+    void what_could_mean_somebody_else_stays_and_the_preview_says_why() {
+        UUID person = person("Juan Carlos " + barrientos + " " + cuervo);
+        UUID other = person("Juan " + barrientos + " Díaz");
+        community.takesPart(scene.registered().initiative(), "Telares Carlos " + cuervo + " SAS", ActorKind.FIRM);
+        String finding = finding("Vino Juan " + barrientos + ", con Juan Carlos y Carlos " + barrientos + ".");
+
+        String outlook = send(200, "admin", get("/api/people/" + person + "/erasure"), null);
+        assertThat(JsonPath.<List<String>>read(outlook, "$.sharedWords[?(@.why == 'OTHERS')].word"))
+                .containsExactlyInAnyOrder("Juan " + barrientos, "Carlos " + cuervo);
+        assertThat(JsonPath.<List<String>>read(outlook, "$.sharedWords[?(@.why == 'GIVEN')].word"))
+                .containsExactly("Juan Carlos");
+        assertThat(JsonPath.<Integer>read(outlook, "$.shared")).isEqualTo(3);
+        assertThat(page(person))
+                .contains("que Hito conoce: Juan " + barrientos + " · Carlos " + cuervo, "nombres de pila")
+                .doesNotContain("??");
+
+        erase(person);
+
+        assertThat(JsonPath.<String>read(send(200, "auditor", get(finding), null), "$.words"))
+                .startsWith("Vino Juan " + barrientos + ", con Juan Carlos y " + MARK);
+        assertThat(send(200, "admin", get("/api/people/" + other), null)).contains("Juan " + barrientos + " Díaz");
+    }
+
+    @Test
+    void a_name_of_two_words_goes_as_it_is() {
+        UUID person = person("Yolima " + barrientos);
+        String finding = finding("Lo dijo Yolima " + barrientos + ", hermana de Luz " + barrientos + ".");
+        assertThat(JsonPath.<List<String>>read(
+                        send(200, "admin", get("/api/people/" + person + "/erasure"), null), "$.words"))
+                .containsExactly("Yolima " + barrientos, "y-" + mark);
+
+        erase(person);
+
+        assertThat(JsonPath.<String>read(send(200, "auditor", get(finding), null), "$.words"))
+                .startsWith("Lo dijo " + MARK)
+                .endsWith(", hermana de Luz " + barrientos + ".");
+    }
+
+    private UUID person(String name) {
+        String username = name.charAt(0) + "-" + mark + (name.endsWith("Díaz") ? "-d" : "");
+        return community.as(
+                as.view("admin").id(), () -> register.add(new NewPerson(username.toLowerCase(), name, null, Set.of())));
+    }
+
+    /** Answers where it is read. */
+    private String finding(String text) {
+        String sent =
+                "{\"data\":{\"title\":\"Falta una firma\",\"words\":\"%s\",\"owner\":\"%s\",\"due\":\"2199-03-01\"}}"
+                        .formatted(text, as.view("director").id());
+        return "/api/findings/" + JsonPath.read(send(201, "auditor", post("/api/findings"), sent), "$.id");
+    }
+
+    private String page(UUID person) {
+        return Answer.of(
+                mvc,
+                200,
+                get("/people/" + person + "/erasure").param("whole", "true").with(as.visitor("admin")));
+    }
+
+    private void erase(UUID person) {
+        send(204, "admin", post("/api/people/" + person + "/erasure"), "{\"ground\":\"REQUEST\"}");
+    }
+
+    private String send(int status, String who, MockHttpServletRequestBuilder request, String body) {
+        return Answer.of(mvc, status, request.with(as.person(who)), body);
+    }
+}

@@ -1,0 +1,42 @@
+package org.hito.admin.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.hito.identity.DemoProfile;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.convert.ApplicationConversionService;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+class DataSafetyTest {
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "hito.community=x | no-backup no-checkpoint-copy",
+                "spring.profiles.active=demo | ''",
+                "hito.backup.folder=/b | no-checkpoint-copy",
+                "hito.backup.external=true | no-checkpoint-copy",
+                "hito.checkpoints.copies=/mnt/copies | no-backup",
+                "hito.checkpoints.copies=https://audit.example/hito | no-backup",
+                "hito.checkpoints.copies=/data/copies hito.data-dir=/data | no-backup no-checkpoint-copy",
+                "hito.checkpoints.copies=ana@example.org | no-backup no-checkpoint-copy",
+                "hito.checkpoints.copies=ana@example.org spring.mail.host=localhost | no-backup",
+                "hito.checkpoints.copies=ana@example.org,/mnt/copies hito.backup.folder=/b | ''"
+            })
+    void warnsARealInstallationAboutWhatItLacks(String settings, String expected) {
+        new ApplicationContextRunner()
+                .withInitializer(it ->
+                        it.getBeanFactory().setConversionService(ApplicationConversionService.getSharedInstance()))
+                .withPropertyValues(settings.split(" "))
+                .withUserConfiguration(DemoProfile.class, DataSafety.class)
+                .run(context -> {
+                    List<String> kinds = context.getBean(DataSafety.class).warnings().stream()
+                            .map(Warning::kind)
+                            .toList();
+                    assertThat(String.join(" ", kinds)).isEqualTo(expected);
+                });
+    }
+}

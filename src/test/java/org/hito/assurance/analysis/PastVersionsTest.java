@@ -1,0 +1,185 @@
+package org.hito.assurance.analysis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.camunda.bpm.engine.RepositoryService;
+import org.hito.assurance.analysis.Change.Kind;
+import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.MockMvc;
+
+/** What was in force stays readable, and a later version says in what it differs. */
+@HitoTest
+class PastVersionsTest {
+
+    private static final String FORM = "forms/project/record-spending.form";
+    private static final String MODEL = "bpmn/council/agreed-task.bpmn";
+
+    @Autowired
+    RepositoryService repository;
+
+    @Autowired
+    PastVersions versions;
+
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    private final List<String> deployed = new ArrayList<>();
+
+    @AfterEach
+    void forget() {
+        deployed.forEach(it -> repository.deleteDeployment(it, true));
+    }
+
+    @Test
+    void questions_that_came_went_or_became_required_are_told_by_name() throws IOException {
+        String first = Files.readString(Path.of(FORM)).replace("\"id\": \"record-spending\"", "\"id\": \"tested\"");
+        deploy("forms/project/tested.form", first);
+        deploy("forms/project/tested.form", first);
+        deploy(
+                "forms/project/tested.form",
+                first.replace("\"key\": \"payee\"", "\"key\": \"receiver\"").replace("\"Concepto\"", "\"Motivo\""));
+
+        PastVersions.Shown shown = versions.show("tested:3", null);
+        assertThat(shown.thing().versions())
+                .extracting(it -> it.version())
+                .as("the second changed nothing")
+                .containsExactly(1, 3);
+        assertThat(shown.changes())
+                .extracting(Change::kind, Change::element)
+                .containsExactlyInAnyOrder(
+                        tuple(Kind.RENAMED, "concept"),
+                        tuple(Kind.ADDED, "receiver"),
+                        tuple(Kind.REQUIRED, "receiver"),
+                        tuple(Kind.REMOVED, "payee"));
+        assertThat(versions.show("tested:2", null).other())
+                .as("what was in force then was the first")
+                .isNull();
+    }
+
+    @Test
+    void choices_are_shown_and_those_that_came_and_went_are_told() throws IOException {
+        String first = Files.readString(Path.of("forms/council/vote-on-milestone.form"))
+                .replace("\"id\": \"vote-on-milestone\"", "\"id\": \"tested-choice\"");
+        deploy("forms/council/tested-choice.form", first);
+        deploy(
+                "forms/council/tested-choice.form",
+                first.replace("\"Abstenerse\"", "\"No opinar\"")
+                        .replace("\"Rechazar\"", "\"Negar\"")
+                        .replace("\"REJECT\"", "\"DENY\""));
+
+        assertThat(versions.show("tested-choice:2", null).changes())
+                .extracting(Change::kind, Change::element, Change::before, Change::after)
+                .containsExactly(tuple(Kind.CHANGED, "vote", "Rechazar, Abstenerse", "Negar, No opinar"));
+        UUID anybody = scene.person("anybody", null);
+        assertThat(page(anybody, "/versions?of=tested-choice:2"))
+                .contains("ofrece otras opciones", "Opciones: Aprobar · Aprobar con condiciones", "Negar · No opinar");
+        assertThat(page(anybody, "/versions?of=vote-on-milestone:1")).contains("Rechazar · Abstenerse");
+    }
+
+    @Test
+    void a_question_says_after_which_answer_it_is_asked_and_when_it_is_needed() {
+        assertThat(versions.show("vote-on-milestone:1", null).questions())
+                .extracting(it -> it.field().path(), AskedQuestion::only)
+                .containsExactly(
+                        tuple("vote", List.of()),
+                        tuple("grounds", List.of()),
+                        tuple("conditions", List.of(List.of("Aprobar con condiciones"))),
+                        tuple("conditions.text", List.of(List.of("Aprobar con condiciones"))),
+                        tuple("conditions.due", List.of(List.of("Aprobar con condiciones"))));
+        UUID anybody = scene.person("anybody", null);
+        assertThat(page(anybody, "/versions?of=vote-on-milestone:1"))
+                .contains("Solo con «Aprobar con condiciones»", "Necesarias para todo voto que no sea aprobar");
+        assertThat(page(anybody, "/versions?of=link-beneficiaries:1")).contains("Solo en algunos casos");
+    }
+
+    @Test
+    void a_task_that_others_do_under_another_name_is_told_and_the_old_diagram_stays() throws Exception {
+        String first = Files.readString(Path.of(MODEL)).replace("\"agreed-task\"", "\"tested-model\"");
+        deploy("bpmn/council/tested-model.bpmn", first);
+        deploy(
+                "bpmn/council/tested-model.bpmn",
+                first.replace("Hacer lo acordado", "Cumplir lo acordado")
+                        .replace("candidateGroups=\"owner\"", "candidateGroups=\"director\""));
+
+        assertThat(versions.show("tested-model:2", null).changes())
+                .extracting(Change::kind, Change::before, Change::after)
+                .containsExactly(
+                        tuple(Kind.RENAMED, "Hacer lo acordado", "Cumplir lo acordado"),
+                        tuple(Kind.GIVEN, "responsable", "dirección"));
+        UUID anybody = scene.person("anybody", null);
+        assertThat(page(anybody, "/models/tested-model?version=1")).contains("Hacer lo acordado");
+        assertThat(page(anybody, "/versions?of=tested-model:2"))
+                .contains("data-note=\"UserTask_ReportAgreedTask\"", "Cumplir lo acordado");
+    }
+
+    @Test
+    void a_minimum_that_was_raised_in_a_table_is_told_forwards_from_either_version() throws IOException {
+        String first = Files.readString(Path.of("bpmn/creation/phase-readiness.dmn"))
+                .replace("\"phase-readiness\"", "\"tested-table\"");
+        deploy("bpmn/creation/tested-table.dmn", first);
+        deploy("bpmn/creation/tested-table.dmn", first.replaceFirst("&gt;= 3", "&gt;= 5"));
+
+        assertThat(versions.show("tested-table:2", null).changes())
+                .extracting(Change::kind, Change::element, Change::before, Change::after)
+                .containsExactly(tuple(
+                        Kind.CHANGED,
+                        "Rule_CommitmentMet",
+                        "Empresas comprometidas: >= 3",
+                        "Empresas comprometidas: >= 5"));
+        UUID anybody = scene.person("anybody", null);
+        for (String asked : List.of("tested-table:2", "tested-table:1&with=2")) {
+            assertThat(page(anybody, "/versions?of=" + asked))
+                    .contains(
+                            "de la versión 1 a la 2",
+                            "Fila\u00a01",
+                            "cambió su contenido",
+                            "Empresas comprometidas: &gt;= 5");
+        }
+    }
+
+    @Test
+    void the_entry_of_a_finished_task_leads_to_its_form_and_to_the_model_in_force() {
+        Stage stage = scene.registered();
+        scene.workOn(stage, "formulate-hypothesis");
+        int submitted = scene.trail(stage).lastIndexOf("task.submitted") + 1;
+
+        String entry = page(stage.director(), "/initiatives/" + stage.initiative() + "/history/" + submitted);
+        assertThat(entry).contains("/versions?of=formulate-hypothesis:", "/versions?of=phase-mobilisation:");
+        Answer.of(mvc, 404, get("/versions?of=formulate-hypothesis:999").with(as.visitor(stage.director())));
+        Answer.of(mvc, 404, get("/api/versions?of=nothing").with(as.person(stage.director())));
+    }
+
+    private String page(UUID person, String path) {
+        return Answer.of(mvc, 200, get(path).with(as.visitor(person)));
+    }
+
+    private void deploy(String name, String content) {
+        deployed.add(repository
+                .createDeployment()
+                .name("tested")
+                .addString(name, content)
+                .deploy()
+                .getId());
+    }
+}

@@ -1,0 +1,186 @@
+package org.hito.assurance.proof;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import org.hito.assurance.proof.UnpackedProof.Verdict;
+import org.hito.council.round.ClaimRecusal;
+import org.hito.council.round.CouncilScene;
+import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.RuleOnRecusal;
+import org.hito.council.rule.Vote;
+import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.platform.Sha256;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.web.util.HtmlUtils;
+
+/** A decision is checked by somebody who has the zip and a Java, and nothing else. */
+@HitoTest
+class DecisionProofTest {
+
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    CouncilScene councils;
+
+    @Autowired
+    ClaimRecusal claimRecusal;
+
+    @Autowired
+    RuleOnRecusal ruleOnRecusal;
+
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @TempDir
+    Path folder;
+
+    private Stage stage;
+    private UUID round;
+
+    @BeforeEach
+    void decide() {
+        stage = scene.registered();
+        scene.workUntilNothingWaits(stage);
+        round = scene.openRound(stage).id();
+    }
+
+    @Test
+    void every_flipped_byte_missing_and_added_file_is_named() throws Exception {
+        scene.council(stage, Vote.APPROVE);
+        UnpackedProof proof = UnpackedProof.of(zip(scene.chair(stage)), folder.resolve("proof"));
+        Verdict whole = proof.verify();
+        assertThat(whole.says()).contains("Todo coincide / Everything fits");
+        assertThat(whole.exit()).isZero();
+        List<String> files = proof.files();
+        assertThat(files)
+                .contains("Verify.java", "README.txt", "index.html", "index.en.html", "records.jsonl")
+                .anyMatch(it -> it.startsWith("files/"))
+                .anyMatch(it -> it.startsWith("dossiers/") && it.endsWith(".es.pdf"))
+                .anyMatch(it -> it.startsWith("entries/initiative-"))
+                .anyMatch(it -> it.startsWith("checkpoints/"));
+
+        assertThat(proof.text("index.html"))
+                .as("forms and models are called as in the product")
+                .containsPattern(">Votar el asunto, versión \\d+<")
+                .doesNotContain(">vote-on-milestone:");
+        assertThat(proof.text("index.en.html")).containsPattern(">Vote on the item, version \\d+<");
+
+        assertThat(proof.text("Verify.java"))
+                .as("whatever letters a computer expects")
+                .matches("\\p{ASCII}+");
+
+        Path program = proof.compile(folder.resolve("program"));
+        for (String file : files) {
+            Path path = proof.folder().resolve(file);
+            byte[] content = Files.readAllBytes(path);
+            if (!file.equals("Verify.java")) {
+                byte[] flipped = content.clone();
+                flipped[file.hashCode() % content.length < 0 ? 0 : file.hashCode() % content.length] ^= 1;
+                Files.write(path, flipped);
+                Verdict changed = proof.verifyBy(program);
+                assertThat(changed.exit()).as(file).isOne();
+                assertThat(changed.says()).contains("MAL / WRONG").contains(file);
+                Files.write(path, content);
+            }
+        }
+        String list = proof.text("files.txt");
+        String records = proof.text("records.jsonl");
+        String forged = records.replace("APPROVE", "REJECTS");
+        Files.writeString(proof.folder().resolve("records.jsonl"), forged);
+        Files.writeString(proof.folder().resolve("files.txt"), list.replace(Sha256.hex(records), Sha256.hex(forged)));
+        assertThat(proof.verifyBy(program).says()).as("with its right hash").contains("signature is not of this list");
+        Files.writeString(proof.folder().resolve("records.jsonl"), records);
+        Files.writeString(proof.folder().resolve("files.txt"), list);
+
+        Files.writeString(proof.folder().resolve("files/more.txt"), "more");
+        assertThat(proof.verifyBy(program).says()).contains("Not in files.txt: files/more.txt");
+        Files.delete(proof.folder().resolve("files/more.txt"));
+        Files.delete(proof.folder().resolve("records.jsonl"));
+        assertThat(proof.verifyBy(program).says()).contains("not here: records.jsonl");
+    }
+
+    @Test
+    void a_changed_record_is_named_and_what_nobody_changed_gives_the_same_bytes() throws Exception {
+        UUID chair = scene.chair(stage);
+        assertThat(answer(chair).getStatus()).as("while it is voted on").isEqualTo(409);
+        scene.council(stage, Vote.APPROVE);
+        assertThat(answer(scene.registered().director()).getStatus()).isEqualTo(404);
+        byte[] first = zip(chair);
+        scene.registered();
+        assertThat(zip(chair)).isEqualTo(first);
+
+        jdbc.update("UPDATE council_ballot SET vote = 'REJECT' WHERE round = ? AND person = ?", round, chair);
+        UnpackedProof proof = UnpackedProof.of(zip(chair), folder);
+        Verdict changed = proof.verify();
+        assertThat(changed.exit()).isOne();
+        assertThat(changed.says()).contains("The record differs from the trail", "ballot", "REJECT", "APPROVE");
+        assertThat(proof.text("index.html"))
+                .as("whoever only reads it is told as well")
+                .contains(
+                        "Algo de esta prueba se cambió fuera de Hito",
+                        "La historia dice «Aprobar»; aquí se lee «Rechazar»")
+                .containsPattern("href=\"history/initiative-[^\"]+#\\d+\"");
+        assertThat(proof.text("index.en.html")).contains("Something in this proof was changed outside Hito");
+
+        jdbc.update(
+                "UPDATE council_round_seat SET recusal = 'DECLARED', recused_at = now() WHERE round = ? AND holder = ?",
+                round,
+                chair);
+        assertThat(answer(chair).getStatus()).as("once recused").isEqualTo(403);
+    }
+
+    /** As the page of the round says it. */
+    @Test
+    void the_index_says_who_asked_for_a_recusal_and_who_ruled_on_it_and_why() throws Exception {
+        Before council = councils.council(4);
+        UUID asked = councils.last(council).id();
+        UUID claim = councils.as(
+                council.members().get(1),
+                () -> claimRecusal.execute(asked, council.seats().get(2), "Su firma vende el terreno"));
+        councils.run(council.chair(), () -> ruleOnRecusal.execute(asked, claim, true, "He visto la oferta"));
+        for (int voter : List.of(0, 1)) {
+            councils.vote(council, voter, Vote.APPROVE);
+        }
+
+        round = asked;
+        String index = HtmlUtils.htmlUnescape(
+                UnpackedProof.of(zip(council.chair()), folder).text("index.html"));
+        assertThat(index)
+                .containsPattern("pide su impedimento: Su firma vende el terreno")
+                .containsPattern("lo aceptó: He visto la oferta")
+                .containsOnlyOnce("He visto la oferta");
+    }
+
+    private byte[] zip(UUID person) throws Exception {
+        MockHttpServletResponse answer = answer(person);
+        assertThat(answer.getStatus()).isEqualTo(200);
+        return answer.getContentAsByteArray();
+    }
+
+    private MockHttpServletResponse answer(UUID person) throws Exception {
+        return mvc.perform(get("/api/rounds/" + round + "/proof.zip").with(as.person(person)))
+                .andReturn()
+                .getResponse();
+    }
+}

@@ -1,0 +1,110 @@
+package org.hito.assurance.proof;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.hito.assurance.proof.UnpackedProof.Verdict;
+import org.hito.audit.AnotherCopy;
+import org.hito.audit.Checkpoints;
+import org.hito.council.rule.Vote;
+import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.platform.Actor;
+import org.hito.platform.CurrentActor;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
+
+/** Most checkpoints list only what moved since the one before. A proof brings those that it needs, and fits what somebody kept. */
+@HitoTest
+class ProofAmongCheckpointsTest {
+
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    Checkpoints checkpoints;
+
+    @Autowired
+    Proofs proofs;
+
+    @Autowired
+    CurrentActor actor;
+
+    @Autowired
+    DataSource database;
+
+    @Value("${hito.data-dir}")
+    Path data;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void a_decision_fits_after_many_checkpoints_of_two_copies() throws Exception {
+        AnotherCopy another = new AnotherCopy(folder.resolve("another"), database);
+        Stage stage = scene.registered();
+        scene.workUntilNothingWaits(stage);
+        checkpoints.make();
+        UUID round = scene.openRound(stage).id();
+        checkpoints.make();
+        scene.council(stage, Vote.APPROVE);
+        for (int i = 0; i < 10; i++) {
+            scene.registered();
+            checkpoints.make();
+            another.checkpoint();
+        }
+
+        UnpackedProof decision = fits(scene.chair(stage), round);
+        assertThat(decision.files().stream().filter(it -> it.startsWith("checkpoints/")))
+                .as("the first that saw it, the one that saw its forms, and the last of each other copy")
+                .hasSizeBetween(2, 5);
+        Path kept = keep(checkpoints());
+        Verdict all = decision.verify(kept.toString());
+        assertThat(all.says()).contains("Coincide / Fits: " + kept);
+        assertThat(all.exit()).isZero();
+
+        Path last = checkpoints().get(checkpoints().size() - 1);
+        Verdict one = decision.verify(last.toString());
+        assertThat(Files.readString(last)).doesNotContain(stage.initiative().toString());
+        assertThat(one.says())
+                .contains("it names none of these entries. Give the folder with all that you keep: " + last);
+        assertThat(one.exit()).isEqualTo(2);
+    }
+
+    private UnpackedProof fits(UUID person, UUID round) throws Exception {
+        ByteArrayOutputStream zip = new ByteArrayOutputStream();
+        actor.as(Actor.person(person), () -> proofs.ofDecision(round)).writeTo(zip, percent -> {});
+        UnpackedProof unpacked = UnpackedProof.of(zip.toByteArray(), folder.resolve("decision"));
+        Verdict verdict = unpacked.verify();
+        assertThat(verdict.says()).contains("Everything fits");
+        assertThat(verdict.exit()).isZero();
+        return unpacked;
+    }
+
+    private List<Path> checkpoints() throws IOException {
+        try (Stream<Path> files = Files.list(data.resolve("checkpoints"))) {
+            return files.filter(it -> it.toString().endsWith(".json"))
+                    .sorted()
+                    .map(Path::toAbsolutePath)
+                    .toList();
+        }
+    }
+
+    private Path keep(List<Path> files) throws IOException {
+        Path kept = Files.createDirectories(folder.resolve("kept"));
+        for (Path file : files) {
+            Files.copy(file, kept.resolve(file.getFileName()));
+        }
+        return kept;
+    }
+}

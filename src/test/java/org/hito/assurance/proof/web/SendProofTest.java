@@ -1,0 +1,54 @@
+package org.hito.assurance.proof.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import java.io.OutputStream;
+import org.hito.assurance.proof.Proofs.Proof;
+import org.hito.dashboard.ReadingTrail;
+import org.junit.jupiter.api.Test;
+import org.springframework.mock.web.MockHttpServletResponse;
+
+/** A proof comes whole or not at all. */
+class SendProofTest {
+
+    private final SendProof send = new SendProof(mock(ReadingTrail.class));
+    private final Proof proof = mock(Proof.class);
+    private final MockHttpServletResponse response = new MockHttpServletResponse();
+
+    @Test
+    void nothing_is_sent_of_one_that_fails_as_it_is_written() throws Exception {
+        doAnswer(call -> {
+                    call.getArgument(0, OutputStream.class).write(new byte[100_000]);
+                    throw new IllegalStateException("a paper cannot be read");
+                })
+                .when(proof)
+                .writeTo(any(), any());
+
+        assertThatThrownBy(() -> send.to(response, "/audit", proof, null)).hasMessage("a paper cannot be read");
+
+        assertThat(response.isCommitted()).isFalse();
+        assertThat(response.getContentAsByteArray()).isEmpty();
+        assertThat(response.getContentType()).isNull();
+    }
+
+    @Test
+    void a_whole_one_tells_its_length() throws Exception {
+        when(proof.file()).thenReturn("hito.zip");
+        doAnswer(call -> {
+                    call.getArgument(0, OutputStream.class).write(new byte[100_000]);
+                    return null;
+                })
+                .when(proof)
+                .writeTo(any(), any());
+
+        send.to(response, "/audit", proof, null);
+
+        assertThat(response.getContentLength()).isEqualTo(100_000);
+        assertThat(response.getContentAsByteArray()).hasSize(100_000);
+    }
+}

@@ -1,0 +1,135 @@
+package org.hito.council.rule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.hito.council.rule.Choice.Option;
+import org.hito.council.rule.ChoicePolicy.Marks;
+import org.hito.council.rule.ChoicePolicy.Result;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The policy against the text of the rule, which tries every set of options: chosen is whoever has a vote, and the majority where it is
+ * asked for, and whom fewer others beat or equal than there are places. What a tie leaves open the chair fills, if the marks of the
+ * chair among those tied find room.
+ */
+class ChoiceOracleTest {
+
+    private static final List<String> MAJORITIES = List.of("1/2", ">=2/3", ">=1/1", "2");
+
+    private final ChoicePolicy policy = new ChoicePolicy();
+    private int compared;
+
+    @Test
+    void every_body_of_up_to_four_seats_chooses_as_the_rule_says() {
+        for (int options = 2; options <= 4; options++) {
+            for (int places = 1; places < options; places++) {
+                List<Set<Integer>> ballots = ballots(options, places);
+                for (int seats = 0; seats <= 4; seats++) {
+                    cast(seats, ballots, 0, new ArrayList<>(), options, places);
+                }
+            }
+        }
+        assertThat(compared).isGreaterThan(10_000);
+    }
+
+    /** The first ballot is that of the chair; the order of the others tells nothing. */
+    private void cast(
+            int left, List<Set<Integer>> ballots, int from, List<Set<Integer>> cast, int options, int places) {
+        if (left == 0) {
+            compare(cast, options, places);
+            return;
+        }
+        for (int i = from; i < ballots.size(); i++) {
+            cast.add(ballots.get(i));
+            cast(left - 1, ballots, cast.size() == 1 ? 0 : i, cast, options, places);
+            cast.remove(cast.size() - 1);
+        }
+    }
+
+    private void compare(List<Set<Integer>> cast, int options, int places) {
+        int base = (int) cast.stream().filter(it -> !it.isEmpty()).count();
+        List<Marks> marks = IntStream.range(0, cast.size())
+                .mapToObj(it -> new Marks(cast.get(it), it == 0))
+                .toList();
+        for (ChosenBy by : ChosenBy.values()) {
+            for (Tie tie : Tie.values()) {
+                for (String majority : by == ChosenBy.MAJORITY ? MAJORITIES : MAJORITIES.subList(0, 1)) {
+                    Choice choice = new Choice(named(options), places, by, tie, null);
+
+                    Result result = policy.count(choice, Measure.of(majority), base, marks);
+
+                    assertThat(new TreeSet<>(result.chosen()))
+                            .as("%s of %d by %s, %s, %s", cast, places, by, tie, majority)
+                            .isEqualTo(
+                                    chosen(cast, options, places, by == ChosenBy.MAJORITY ? majority : "", tie, base));
+                    assertThat(result.chosen()).hasSizeLessThanOrEqualTo(places).noneMatch(result.tied()::contains);
+                    compared++;
+                }
+            }
+        }
+    }
+
+    private static Set<Integer> chosen(
+            List<Set<Integer>> cast, int options, int places, String majority, Tie tie, int base) {
+        int[] votes = new int[options + 1];
+        cast.forEach(ballot -> ballot.forEach(it -> votes[it]++));
+        Set<Integer> chosen = new TreeSet<>();
+        Set<Integer> tied = new TreeSet<>();
+        for (int one = 1; one <= options; one++) {
+            if (!able(votes[one], majority, base)) {
+                continue;
+            }
+            int ahead = 0;
+            int level = 0;
+            for (int other = 1; other <= options; other++) {
+                ahead += votes[other] > votes[one] ? 1 : 0;
+                level += votes[other] == votes[one] ? 1 : 0;
+            }
+            if (ahead + level <= places) {
+                chosen.add(one);
+            } else if (ahead < places) {
+                tied.add(one);
+            }
+        }
+        if (tie == Tie.CHAIR && !cast.isEmpty()) {
+            tied.retainAll(cast.get(0));
+            if (chosen.size() + tied.size() <= places) {
+                chosen.addAll(tied);
+            }
+        }
+        return chosen;
+    }
+
+    private static boolean able(int votes, String majority, int base) {
+        return votes > 0
+                && switch (majority) {
+                    case "1/2" -> 2 * votes > base;
+                    case ">=2/3" -> 3 * votes >= 2 * base;
+                    case ">=1/1" -> votes == base;
+                    case "2" -> votes >= 2;
+                    default -> true;
+                };
+    }
+
+    /** Every way of marking up to as many options as there are places, the blank one included. */
+    private static List<Set<Integer>> ballots(int options, int places) {
+        return IntStream.range(0, 1 << options)
+                .filter(it -> Integer.bitCount(it) <= places)
+                .mapToObj(bits -> Set.copyOf(IntStream.rangeClosed(1, options)
+                        .filter(it -> (bits & 1 << it - 1) != 0)
+                        .boxed()
+                        .toList()))
+                .toList();
+    }
+
+    private static List<Option> named(int options) {
+        return IntStream.rangeClosed(1, options)
+                .mapToObj(it -> new Option("Opción " + it, null, null))
+                .toList();
+    }
+}

@@ -1,0 +1,130 @@
+package org.hito.council.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.council.round.CouncilScene;
+import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.rule.Rules;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** From what is ready for the council, by one click each of director and secretary, to its agenda. */
+@HitoTest
+@AutoConfigureMockMvc
+class ProposeForAgendaTest {
+
+    private static final String AHEAD = "/cockpit/council";
+
+    @Autowired
+    CouncilScene scene;
+
+    @Autowired
+    SessionClient client;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Test
+    void what_the_director_proposes_the_secretary_takes() throws Exception {
+        Before council = scene.council(3, Rules.notice(0), List.of());
+        UUID secretary = scene.secretary(council);
+        String propose = AHEAD + "/" + council.item() + "/propose";
+        assertThat(page(council.director(), AHEAD))
+                .contains("action=\"" + propose + "\"", "No hay sesión convocada", "esa votación se detiene");
+        assertThat(page(secretary, AHEAD)).contains("M1 Actores movilizados").doesNotContain(propose);
+
+        assertThat(answer(302, council.director(), post(propose)).getRedirectedUrl())
+                .isEqualTo(AHEAD);
+
+        assertThat(page(council.director(), AHEAD)).contains("Lo propuso").doesNotContain(propose);
+        assertThat(scene.trail(council)).contains("council.item-proposed");
+        assertThat(page(secretary, "/"))
+                .contains("Asuntos propuestos para el próximo orden del día: 1", "/bodies/" + council.body());
+        assertThat(page(secretary, "/bodies/" + council.body() + "/sessions/new"))
+                .contains("M1 Actores movilizados (lo propone ");
+
+        String session = "/sessions/" + client.id(client.convened(secretary, withoutIt(secretary, council)));
+        assertThat(page(secretary, "/")).contains("href=\"" + session);
+        assertThat(page(secretary, session)).contains("Propuesto para el orden del día");
+        answer(
+                302,
+                secretary,
+                post(session + "/items").param("item", council.item().toString()));
+
+        assertThat(page(secretary, session)).doesNotContain("Propuesto para el orden del día");
+        assertThat(page(secretary, "/")).doesNotContain("Asuntos propuestos");
+        JsonNode ahead = JsonMapper.shared()
+                .readTree(client.ok(council.director(), get("/api/portfolio/councils"), null))
+                .get(0);
+        assertThat(ahead.path("next").isNull()).isFalse();
+        assertThat(ahead.path("waiting")).isEmpty();
+        assertThat(ahead.path("agenda").findValuesAsString("item"))
+                .containsExactly(council.item().toString());
+    }
+
+    @Test
+    void only_the_team_proposes_and_only_once() {
+        Before council = scene.council(3);
+        String propose = "/api/items/" + council.item() + "/propose";
+
+        assertThat(client.refused(403, council.chair(), post(propose), null)).contains("su dirección y su profesional");
+        client.refused(404, scene.person("stranger", "DIRECTOR"), post(propose), null);
+        client.refused(404, council.director(), post("/api/items/" + UUID.randomUUID() + "/propose"), null);
+        client.refused(204, council.director(), post(propose), null);
+        assertThat(client.refused(409, council.director(), post(propose), null)).contains("ya está propuesto");
+    }
+
+    @Test
+    void whoever_proposed_it_thinks_better_of_it() throws Exception {
+        Before council = scene.council(3);
+        String withdraw = "/api/items/" + council.item() + "/propose";
+        client.refused(409, council.director(), delete(withdraw), null);
+        client.refused(204, council.director(), post(withdraw), null);
+        client.refused(403, council.chair(), delete(withdraw), null);
+
+        answer(302, council.director(), post(AHEAD + "/" + council.item() + "/withdraw"));
+
+        assertThat(page(council.director(), AHEAD))
+                .contains("action=\"" + AHEAD + "/" + council.item() + "/propose\"")
+                .doesNotContain("Lo propuso");
+        assertThat(scene.trail(council)).contains("council.proposal-withdrawn");
+    }
+
+    /** A session for something else. */
+    private ObjectNode withoutIt(UUID secretary, Before council) {
+        ObjectNode data = client.filled(secretary, council.body());
+        data.remove("items");
+        data.putArray("others").addObject().put("title", "Elección").put("text", "Se elige la vicepresidencia.");
+        return data;
+    }
+
+    private String page(UUID person, String path) throws Exception {
+        return answer(200, person, get(path)).getContentAsString();
+    }
+
+    private MockHttpServletResponse answer(int status, UUID person, MockHttpServletRequestBuilder request)
+            throws Exception {
+        MockHttpServletResponse response =
+                mvc.perform(request.with(as.visitor(person))).andReturn().getResponse();
+        response.setCharacterEncoding("UTF-8");
+        assertThat(response.getStatus()).as(response.getContentAsString()).isEqualTo(status);
+        return response;
+    }
+}

@@ -1,0 +1,175 @@
+package org.hito.firms.commitment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
+import com.jayway.jsonpath.JsonPath;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.Commitment;
+import org.hito.organisation.register.CommitmentKind;
+import org.hito.platform.MovableClock;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Once their day has passed the director is asked, once, what became of commitments; the team can say it earlier. */
+@HitoTest
+class CommitmentsTest {
+
+    private static final String TASK = "check-commitments";
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    ActorRegister register;
+
+    @Autowired
+    CommitmentChecks checks;
+
+    @Autowired
+    MovableClock clock;
+
+    @Autowired
+    TransactionTemplate transaction;
+
+    @Test
+    void the_director_is_asked_once_about_all_of_them() {
+        Stage stage = scene.registered();
+        commit(stage, CommitmentKind.TIME, CommitmentKind.MONEY);
+        checks.ask();
+        assertThat(scene.waiting(stage)).doesNotContain(TASK);
+        assertThat(standings(stage)).containsOnly("RUNNING");
+
+        clock.advance(Duration.ofDays(40));
+        assertThat(standings(stage)).containsOnly("TO_TELL");
+        checks.ask();
+        checks.ask();
+        assertThat(scene.waiting(stage)).containsOnlyOnce(TASK);
+
+        scene.workOn(stage, TASK);
+
+        assertThat(standings(stage)).containsExactly("KEPT", "KEPT");
+        checks.ask();
+        assertThat(scene.waiting(stage)).doesNotContain(TASK);
+        assertThat(scene.trail(stage)).contains("business.commitment-kept");
+    }
+
+    @Test
+    void what_the_team_has_said_is_not_asked_and_others_only_read_it() {
+        Stage stage = scene.registered();
+        commit(stage, CommitmentKind.TIME);
+        clock.advance(Duration.ofDays(40));
+        checks.ask();
+        String all = "/api/initiatives/" + stage.initiative() + "/commitments";
+        String path = "/api/commitments/" + JsonPath.read(send(200, stage, get(all), null), "$.items[0].id");
+
+        assertThat(send(422, stage, post(path + "/result"), told("\"words\":\"Algo\"")))
+                .contains("\"field\":\"commitments[0].kept\"");
+        send(200, stage, post(path + "/result"), told("\"kept\":\"PARTLY\",\"hours\":30"));
+        assertThat(scene.waiting(stage)).doesNotContain(TASK);
+        String right = send(200, stage, post(path + "/result"), told("\"kept\":\"NO\",\"words\":\"Cerró\""));
+        assertThat(JsonPath.<String>read(right, "$.standing")).isEqualTo("NOT_KEPT");
+        assertThat(JsonPath.<String>read(right, "$.result.words")).isEqualTo("Cerró");
+
+        UUID adviser = scene.adviser(stage);
+        Answer.of(mvc, 200, get(path).with(as.person(adviser)));
+        Answer.of(mvc, 403, post(path + "/result").with(as.person(adviser)), told("\"kept\":\"NO\""));
+        send(404, scene.registered(), get(path), null);
+        String firm = JsonPath.read(right, "$.by.id");
+        assertThat(Answer.of(mvc, 200, get("/actors/" + firm).cookie(as.cookie(stage.director()))))
+                .contains("No se cumplió", "0/1")
+                .as("once")
+                .containsOnlyOnce("Ayuda a la iniciativa");
+    }
+
+    @Test
+    void a_correction_tells_what_it_takes_back_and_leads_there() {
+        Stage stage = scene.registered();
+        commit(stage, CommitmentKind.TIME);
+        String initiative = "/initiatives/" + stage.initiative();
+        String id = JsonPath.read(send(200, stage, get("/api" + initiative + "/commitments"), null), "$.items[0].id");
+        String path = "/api/commitments/" + id + "/result";
+        send(200, stage, post(path), told("\"kept\":\"NO\",\"words\":\"Cerró\""));
+        send(200, stage, post(path), told("\"kept\":\"YES\",\"hours\":30"));
+        // saved once more, it corrects nothing
+        send(200, stage, post(path), told("\"kept\":\"YES\",\"hours\":30.0"));
+
+        UUID auditor = scene.person("auditor", "AUDITOR");
+        String clues = "/api/audit/clues?limit=200&from=2000-01-01&to=2199-01-01&clue=REOPENED";
+        List<Map<String, Map<String, Object>>> found = JsonPath.read(
+                Answer.of(mvc, 200, get(clues).with(as.person(auditor))),
+                "$.items[?(@.entry.stream == 'initiative:" + stage.initiative() + "')]");
+        assertThat(found).hasSize(1);
+        assertThat(found.get(0).get("before")).containsEntry("event", "business.commitment-not-kept");
+        assertThat(found.get(0).get("entry").get("event")).isEqualTo("business.commitment-kept");
+
+        String history = initiative + "/history/";
+        String corrected = Answer.of(
+                mvc, 200, get(history + found.get(0).get("entry").get("seq")).with(as.visitor(auditor)));
+        String before = history + found.get(0).get("before").get("seq");
+        assertThat(corrected)
+                .contains("corrigió qué pasó con un compromiso de", "que sí cumplió", "<del>No se cumplió</del>")
+                .contains("<del>Cerró</del>", "href=\"" + before + "\"", "#commitment-" + id);
+        assertThat(Answer.of(mvc, 200, get(before).with(as.visitor(auditor))))
+                .contains("no cumplió su compromiso")
+                .doesNotContain("corrigió", "Ver lo que se dijo antes");
+        assertThat(Answer.of(mvc, 200, get(initiative + "/commitments").with(as.visitor(auditor))))
+                .as("both entries tell what the table has")
+                .contains("Se cumplió")
+                .doesNotContain("La historia dice");
+    }
+
+    /** One organisation for each kind, until in a month. */
+    private void commit(Stage stage, CommitmentKind... kinds) {
+        LocalDate until =
+                LocalDate.ofInstant(clock.instant(), java.time.ZoneOffset.UTC).plusDays(30);
+        transaction.executeWithoutResult(status -> register.commitments(
+                stage.initiative(),
+                List.of(kinds).stream()
+                        .map(it -> new Commitment(
+                                it + " " + UUID.randomUUID(),
+                                it,
+                                "Ayuda a la iniciativa",
+                                it == CommitmentKind.TIME ? BigDecimal.TEN : null,
+                                it == CommitmentKind.MONEY ? BigDecimal.valueOf(1_000_000) : null,
+                                it == CommitmentKind.MONEY ? "COP" : null,
+                                "Gerencia",
+                                until))
+                        .toList()));
+    }
+
+    private static String told(String row) {
+        return "{\"data\":{\"commitments\":[{" + row + "}]}}";
+    }
+
+    private List<String> standings(Stage stage) {
+        return JsonPath.read(
+                send(200, stage, get("/api/initiatives/" + stage.initiative() + "/commitments"), null),
+                "$.items[*].standing");
+    }
+
+    private String send(int status, Stage stage, MockHttpServletRequestBuilder request, String json) {
+        return Answer.of(mvc, status, request.with(as.person(stage.director())), json);
+    }
+}

@@ -1,0 +1,145 @@
+package org.hito.firms.need;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
+import com.jayway.jsonpath.JsonPath;
+import java.util.List;
+import java.util.UUID;
+import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** What firms need: from forms of the phases and from the team, and what answers it. */
+@HitoTest
+class NeedsTest {
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    ActorRegister register;
+
+    @Autowired
+    PhaseNeeds phases;
+
+    @Autowired
+    TransactionTemplate transaction;
+
+    @Test
+    void a_need_is_recorded_and_answered_or_openly_not_and_read_by_the_team_only() {
+        Stage stage = scene.registered();
+        String all = "/api/initiatives/" + stage.initiative() + "/needs";
+        send(409, stage, get("/api/forms/record-need?initiative=" + stage.initiative()), null);
+        String firm = firm(stage, "Telares " + UUID.randomUUID());
+
+        String need = JsonPath.read(send(201, stage, post(all), needs(firm, "Vender en Panamá", "VISIT")), "$.id");
+        String path = "/api/needs/" + need;
+        assertThat(JsonPath.<String>read(send(200, stage, get(path), null), "$.standing"))
+                .isEqualTo("OPEN");
+        assertThat(send(422, stage, post(all), needs(firm, "", "VISIT"))).contains("\"field\":\"what\"");
+        send(404, scene.registered(), get(path), null);
+        send(404, scene.registered(), post(path + "/answer"), nothing("No"));
+        UUID adviser = scene.adviser(stage);
+        Answer.of(mvc, 404, get(path).with(as.person(adviser)));
+        Answer.of(mvc, 403, get(all).with(as.person(adviser)));
+
+        assertThat(send(422, stage, post(path + "/answer"), nothing(""))).contains("\"field\":\"words\"");
+        String answered = send(200, stage, post(path + "/answer"), nothing("Lo hace ya la Cámara"));
+        assertThat(JsonPath.<String>read(answered, "$.standing")).isEqualTo("NOT_ANSWERED");
+        String service = JsonPath.read(send(201, stage, post("/api/services"), service(stage)), "$.id");
+        String offered = send(
+                200,
+                stage,
+                post(path + "/answer"),
+                """
+                {"data":{"answer":"SERVICE","service":"%s","words":"Un curso en marzo","askOn":"2199-01-01"}}
+                """
+                        .formatted(service));
+        assertThat(JsonPath.<String>read(offered, "$.answer.name")).isEqualTo("Curso de exportación");
+        assertThat(ids(send(200, stage, get(all + "?standing=ANSWERED&firm=" + firm), null)))
+                .containsExactly(need);
+        assertThat(ids(send(200, stage, get(all + "?standing=OPEN"), null))).isEmpty();
+        assertThat(send(200, stage, get("/api/initiatives/" + stage.initiative() + "/history?limit=200"), null))
+                .contains("respondió a «Vender en Panamá» con «Curso de exportación».");
+    }
+
+    @Test
+    void what_a_form_of_the_phases_names_is_taken_over_and_goes_with_it_unless_it_was_answered() {
+        Stage stage = scene.registered();
+        String name = "Hilos " + UUID.randomUUID();
+        String firm = firm(stage, name);
+        String all = "/api/initiatives/" + stage.initiative() + "/needs";
+
+        tell(stage, List.of(named("Faltan técnicos", name), named("Crédito caro", "Ana Ruiz")));
+        String first = send(200, stage, get(all), null);
+        assertThat(JsonPath.<List<String>>read(first, "$.items[?(@.firm.id == '" + firm + "')].what"))
+                .containsExactly("Faltan técnicos");
+        assertThat(first).contains("Crédito caro").doesNotContain("Ana Ruiz");
+        String kept = JsonPath.<List<String>>read(first, "$.items[?(@.what == 'Crédito caro')].id")
+                .get(0);
+        send(200, stage, post("/api/needs/" + kept + "/answer"), nothing("Es de los bancos"));
+
+        tell(stage, List.of(named("Faltan técnicas", name)));
+
+        assertThat(JsonPath.<List<String>>read(send(200, stage, get(all), null), "$.items[*].what"))
+                .containsExactlyInAnyOrder("Faltan técnicas", "Crédito caro");
+    }
+
+    private static PhaseNeeds.Named named(String what, String by) {
+        return new PhaseNeeds.Named(what, by, NeedArea.TALENT);
+    }
+
+    private void tell(Stage stage, List<PhaseNeeds.Named> told) {
+        transaction.executeWithoutResult(status -> phases.tell(stage.initiative(), "record-commitments", told));
+    }
+
+    private String firm(Stage stage, String name) {
+        transaction.executeWithoutResult(
+                status -> register.tell(stage.initiative(), List.of(ActorFacts.named(name, ActorKind.FIRM))));
+        return register.meant(stage.initiative(), name).orElseThrow().toString();
+    }
+
+    private static String needs(String firm, String what, String source) {
+        return """
+               {"data":{"firm":"%s","what":"%s","area":"MARKETS","source":"%s","saidOn":"2026-01-10"}}
+               """
+                .formatted(firm, what, source);
+    }
+
+    private static String nothing(String words) {
+        return "{\"data\":{\"answer\":\"NOTHING\",\"words\":\"" + words + "\"}}";
+    }
+
+    private static String service(Stage stage) {
+        return """
+               {"data":{"initiative":"%s","name":"Curso de exportación","line":"%s","charging":"FREE","description":"Tres días"}}
+               """
+                .formatted(stage.initiative(), org.hito.firms.service.ServiceLine.values()[0]);
+    }
+
+    private static List<String> ids(String page) {
+        return JsonPath.read(page, "$.items[*].id");
+    }
+
+    private String send(int status, Stage stage, MockHttpServletRequestBuilder request, String json) {
+        return Answer.of(mvc, status, request.with(as.person(stage.director())), json);
+    }
+}

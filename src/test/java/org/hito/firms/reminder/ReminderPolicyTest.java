@@ -1,0 +1,59 @@
+package org.hito.firms.reminder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** On which days around the last one to pay a firm is reminded, if nobody has reminded it. */
+class ReminderPolicyTest {
+
+    private static final LocalDate PAY_BY = LocalDate.of(2026, 3, 31);
+    private static final LocalDate LONG_KNOWN = PAY_BY.minusDays(30);
+
+    private final ReminderPolicy policy = new ReminderPolicy(() -> 5, () -> 5);
+
+    @Test
+    void once_before_the_last_day_and_once_after_it() {
+        assertThat(days(policy, LONG_KNOWN, null, null)).containsExactlyElementsOf(both(-5, 0, 5, 20));
+        assertThat(days(policy, LONG_KNOWN, null, -3)).containsExactlyElementsOf(both(1, 0, 5, 20));
+        assertThat(days(policy, LONG_KNOWN, null, 2)).isEmpty();
+    }
+
+    @Test
+    void whoever_named_a_day_has_until_then() {
+        assertThat(days(policy, LONG_KNOWN, 10, -4)).containsExactlyElementsOf(both(1, 0, 15, 20));
+    }
+
+    @Test
+    void nobody_is_reminded_of_what_was_recorded_a_moment_ago_nor_where_the_setting_is_zero() {
+        assertThat(days(policy, PAY_BY.plusDays(4), null, null)).containsExactlyElementsOf(both(-5, -6, 9, 20));
+        assertThat(days(new ReminderPolicy(() -> 0, () -> 0), LONG_KNOWN, null, null))
+                .isEmpty();
+    }
+
+    /** Days from the last one to pay, of the 10 before it and the 20 after it. */
+    private static List<Integer> days(
+            ReminderPolicy policy, LocalDate known, @Nullable Integer promised, @Nullable Integer heard) {
+        return IntStream.rangeClosed(-10, 20)
+                .filter(it -> policy.due(
+                        new Owed(UUID.randomUUID(), known, PAY_BY, day(promised), day(heard), false),
+                        PAY_BY.plusDays(it)))
+                .boxed()
+                .toList();
+    }
+
+    private static @Nullable LocalDate day(@Nullable Integer from) {
+        return from == null ? null : PAY_BY.plusDays(from);
+    }
+
+    private static List<Integer> both(int first, int last, int again, int end) {
+        return IntStream.concat(IntStream.rangeClosed(first, last), IntStream.rangeClosed(again, end))
+                .boxed()
+                .toList();
+    }
+}

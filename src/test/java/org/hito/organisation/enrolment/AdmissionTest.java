@@ -1,0 +1,308 @@
+package org.hito.organisation.enrolment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
+
+import com.jayway.jsonpath.JsonPath;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
+import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ChainLink;
+import org.hito.organisation.register.FirmSize;
+import org.hito.platform.TaxId;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+
+/** Whatever names a firm, the same rules say whether it takes part, and the register of the initiative says what became of it. */
+@HitoTest
+class AdmissionTest {
+
+    private static final String TAX_ID = new TaxId("890555123").toString();
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    ActorRegister register;
+
+    @Autowired
+    EarlierFirms earlier;
+
+    @Autowired
+    JdbcClient jdbc;
+
+    private final String firm = "Telares " + UUID.randomUUID();
+
+    @Test
+    void a_firm_of_another_region_stays_in_the_register_with_the_reasons_and_gets_no_free_service() {
+        Stage stage = scene.registered();
+        named(stage, "Cali", false);
+
+        assertThat(standing(stage)).isEqualTo("NOT_ADMITTED [\"OUTSIDE_REGION\",\"NOT_CONSTITUTED\"]");
+        assertThat(JsonPath.<String>read(served(409, stage), "$.type")).isEqualTo("urn:hito:problem:not-admitted");
+        assertThat(page(stage)).contains(firm, "no es de la región", "Completar su ficha");
+    }
+
+    @Test
+    void what_is_not_known_yet_is_completed_in_the_register_and_the_firm_takes_part() {
+        Stage stage = scene.registered();
+        named(stage, "Envigado", null);
+        assertThat(standing(stage)).isEqualTo("TO_COMPLETE [\"NOT_CONSTITUTED\"]");
+
+        completed(stage, true);
+
+        assertThat(standing(stage)).isEqualTo("PARTICIPANT []");
+    }
+
+    @Test
+    void a_firm_that_is_not_constituted_gets_a_free_service_once_it_is() {
+        Stage stage = scene.registered();
+        named(stage, "Envigado", null);
+        completed(stage, false);
+
+        assertThat(served(409, stage)).contains("no consta que esté legalmente constituida");
+
+        completed(stage, true);
+        served(201, stage);
+    }
+
+    @Test
+    void a_firm_of_which_something_is_not_known_gets_nothing_that_is_for_participants() {
+        Stage stage = scene.registered();
+        named(stage, null, null);
+        assertThat(standing(stage)).startsWith("TO_COMPLETE");
+        String of = "/api/initiatives/" + stage.initiative();
+        String it = organisation().toString();
+        assertThat(served(409, stage)).contains("no tiene municipio", "Complete o corrija su ficha");
+
+        // somebody takes part, so that there is a form to send
+        named(stage, "Bello", true, "Hilos " + UUID.randomUUID());
+        named(stage, "Bello", true, "Tejidos " + UUID.randomUUID());
+        refused(
+                stage,
+                of + "/networks",
+                "{\"name\":\"Red\",\"purpose\":\"Comprar\",\"foundedOn\":\"2026-01-10\",\"firms\":[\"%s\"],\"rules\":\"Un voto\"}",
+                it);
+        refused(stage, of + "/anchors", "{\"anchor\":\"%s\",\"pulls\":[]}", it);
+        refused(
+                stage,
+                of + "/markets",
+                "{\"firm\":\"%s\",\"market\":\"EC\",\"stage\":\"REGULAR\",\"reachedOn\":\"2026-01-10\",\"evidence\":\"Factura\",\"helped\":\"NOTHING\"}",
+                it);
+        assertThat(send(200, stage, get("/api/forms/record-market-step?about=" + stage.initiative()), null))
+                .doesNotContain(it);
+    }
+
+    private void refused(Stage stage, String path, String data, String firm) {
+        assertThat(send(409, stage, post(path), "{\"data\":" + data.formatted(firm) + "}"))
+                .contains("urn:hito:problem:not-admitted", "MUNICIPALITY_UNKNOWN");
+    }
+
+    @Test
+    void a_second_initiative_asks_for_the_identity_and_a_third_is_out_of_reach() {
+        Stage first = scene.registered();
+        Stage second = scene.registered();
+        Stage third = scene.registered();
+        named(first, "Envigado", true);
+        named(second, "Envigado", true);
+        assertThat(standing(first)).isEqualTo("PARTICIPANT []");
+        assertThat(standing(second)).isEqualTo("TO_COMPLETE [\"NO_IDENTITY\"]");
+
+        jdbc.sql("INSERT INTO organisation_identity VALUES (?, ?, ?, now())")
+                .params(organisation(), first.initiative(), first.director())
+                .update();
+        named(second, "Envigado", true);
+        named(third, "Envigado", true);
+
+        assertThat(standing(second)).isEqualTo("PARTICIPANT []");
+        assertThat(standing(third)).isEqualTo("NOT_ADMITTED [\"TWO_INITIATIVES\"]");
+    }
+
+    @Test
+    void who_only_gives_is_a_contributor() {
+        Stage stage = scene.registered();
+        send(
+                201,
+                stage,
+                post("/api/contributions"),
+                """
+                {"data":{"initiative":"%s","project":"INITIATIVE","contributor":"%s","source":"PRIVATE","form":"CASH","amount":9,
+                 "currency":"COP","due":"2031-01-15","purpose":"Estudios"}}
+                """
+                        .formatted(stage.initiative(), firm));
+
+        assertThat(standing(stage)).isEqualTo("CONTRIBUTOR []");
+    }
+
+    @Test
+    void a_firm_of_earlier_days_goes_on_taking_part_until_the_director_decides() throws IOException {
+        Stage stage = scene.registered();
+        named(stage, "Cali", false);
+        jdbc.sql("DELETE FROM enrolment WHERE organisation = ?")
+                .param(organisation())
+                .update();
+        jdbc.sql(ofMigration("INSERT INTO enrolment")).update();
+        assertThat(standing(stage)).isEqualTo("TO_DECIDE []");
+
+        earlier.check();
+
+        assertThat(standing(stage)).isEqualTo("TO_DECIDE [\"OUTSIDE_REGION\",\"NOT_CONSTITUTED\"]");
+        assertThat(page(stage)).contains("/keep");
+        String list = send(200, stage, get("/api/initiatives/" + stage.initiative() + "/enrolments"), null);
+        assertThat(JsonPath.<List<String>>read(list, "$.items[0].may")).containsExactly("keep");
+        String keep = "/api/enrolments/" + JsonPath.read(list, "$.items[0].id") + "/keep";
+        Answer.of(mvc, 403, post(keep).with(as.person(scene.chair(stage))), "{\"grounds\":\"No me toca\"}");
+        send(200, stage, post(keep), "{\"grounds\":\"Trae a sus proveedores\"}");
+        send(409, stage, post(keep), "{\"grounds\":\"Otra vez\"}");
+        assertThat(standing(stage)).startsWith("PARTICIPANT");
+    }
+
+    @Test
+    void a_proposal_that_lacked_something_tells_when_it_may_be_made_again() {
+        Stage stage = scene.registered();
+        String made = "{\"data\":{\"name\":\"%s\",\"taxId\":\"%s\",\"kind\":\"FIRM\",\"constituted\":true}}";
+        send(201, stage, post("/api/actors"), made.formatted(firm, TAX_ID));
+        String propose = "/api/initiatives/" + stage.initiative() + "/enrolments";
+        String body =
+                "{\"data\":{\"taxId\":\"%s\",\"chainLink\":\"MACHINERY\",\"why\":\"Hace telares.\"}}".formatted(TAX_ID);
+
+        assertThat(JsonPath.<String>read(send(201, stage, post(propose), body), "$.standing"))
+                .isEqualTo("INCOMPLETE");
+        assertThat(page(stage)).contains("no tiene municipio").doesNotContain("se puede proponer de nuevo");
+
+        send(
+                200,
+                stage,
+                put("/api/actors/" + organisation()),
+                made.replace("}}", ",\"municipality\":\"Envigado\"}}").formatted(firm, TAX_ID));
+
+        assertThat(page(stage)).contains("se puede proponer de nuevo").doesNotContain("no tiene municipio");
+        assertThat(JsonPath.<String>read(send(201, stage, post(propose), body), "$.standing"))
+                .isEqualTo("REQUESTED");
+    }
+
+    @Test
+    void a_participant_that_turns_out_to_be_of_another_region_is_for_the_director_to_decide() {
+        Stage stage = scene.registered();
+        named(stage, "Envigado", true);
+        assertThat(standing(stage)).isEqualTo("PARTICIPANT []");
+
+        completed(stage, true, "Cali");
+
+        assertThat(standing(stage)).isEqualTo("TO_DECIDE [\"OUTSIDE_REGION\"]");
+        assertThat(page(stage)).contains("/keep");
+        completed(stage, true, "Envigado");
+        assertThat(standing(stage)).isEqualTo("PARTICIPANT []");
+    }
+
+    /** The statement that brings firms of earlier days under the rules. */
+    private static String ofMigration(String begin) throws IOException {
+        String all = new ClassPathResource("db/migration/V220__actor_admission.sql")
+                .getContentAsString(StandardCharsets.UTF_8);
+        return all.substring(all.indexOf(begin), all.indexOf(';', all.indexOf(begin)));
+    }
+
+    private void named(Stage stage, @Nullable String municipality, @Nullable Boolean constituted) {
+        named(stage, municipality, constituted, firm);
+    }
+
+    private void named(Stage stage, @Nullable String municipality, @Nullable Boolean constituted, String name) {
+        scene.as(
+                stage.director(),
+                () -> scene.inTransaction(() -> {
+                    register.tell(
+                            stage.initiative(),
+                            List.of(new ActorFacts(
+                                    name,
+                                    ActorKind.FIRM,
+                                    ChainLink.MACHINERY,
+                                    FirmSize.SMALL,
+                                    null,
+                                    municipality,
+                                    null,
+                                    null,
+                                    constituted)));
+                    return name;
+                }));
+    }
+
+    private void completed(Stage stage, boolean constituted) {
+        completed(stage, constituted, "Envigado");
+    }
+
+    private void completed(Stage stage, boolean constituted, String municipality) {
+        send(
+                200,
+                stage,
+                put("/api/actors/" + organisation()),
+                ("{\"data\":{\"name\":\"%s\",\"kind\":\"FIRM\",\"municipality\":\"%s\",\"constituted\":%s,"
+                                + "\"chainLinks\":[\"MACHINERY\"]}}")
+                        .formatted(firm, municipality, constituted));
+    }
+
+    private UUID organisation() {
+        return jdbc.sql("SELECT id FROM organisation WHERE name = ?")
+                .param(firm)
+                .query(UUID.class)
+                .single();
+    }
+
+    /** A free service is given to the firm, or refused. */
+    private String served(int status, Stage stage) {
+        String service = JsonPath.read(
+                send(
+                        201,
+                        stage,
+                        post("/api/services"),
+                        ("{\"data\":{\"initiative\":\"%s\",\"name\":\"Curso\",\"line\":\"QUALITY\",\"charging\":\"FREE\","
+                                        + "\"description\":\"Tres jornadas\"}}")
+                                .formatted(stage.initiative())),
+                "$.id");
+        return send(
+                status,
+                stage,
+                post("/api/service-deliveries"),
+                "{\"data\":{\"service\":\"%s\",\"firm\":\"%s\",\"day\":\"2024-03-01\",\"notes\":\"Tres jornadas\"}}"
+                        .formatted(service, organisation()));
+    }
+
+    private String standing(Stage stage) {
+        String actors = send(200, stage, get("/api/initiatives/" + stage.initiative() + "/actors"), null);
+        String of = "$.items[?(@.actor.name=='" + firm + "')].";
+        return JsonPath.<List<String>>read(actors, of + "standing").get(0) + " "
+                + JsonPath.<List<Object>>read(actors, of + "reasons").get(0);
+    }
+
+    private String page(Stage stage) {
+        return Answer.of(
+                mvc,
+                200,
+                get("/initiatives/" + stage.initiative() + "/enrolments").with(as.visitor(stage.director())));
+    }
+
+    private String send(int status, Stage stage, MockHttpServletRequestBuilder request, @Nullable String json) {
+        return Answer.of(mvc, status, request.with(as.person(stage.director())), json);
+    }
+}

@@ -1,0 +1,61 @@
+package org.hito.organisation.merge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.UUID;
+import org.hito.audit.RecordCheck;
+import org.hito.audit.Stream;
+import org.hito.creation.phase.CreationScene;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.Commitment;
+import org.hito.organisation.register.CommitmentKind;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Who was named wrongly leaves the actors; what was told of them meanwhile stays on record. */
+@HitoTest
+class LeftOutTest {
+
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    ActorRegister register;
+
+    @Autowired
+    NamedWrongly wrong;
+
+    @Autowired
+    RecordCheck records;
+
+    @Autowired
+    TransactionTemplate transaction;
+
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @Test
+    void a_dropped_commitment_outlives_its_actor() {
+        UUID initiative = scene.registered().initiative();
+        String name = "Mal escrita " + UUID.randomUUID();
+        transaction.executeWithoutResult(status -> {
+            register.commitments(
+                    initiative,
+                    List.of(new Commitment(
+                            name, CommitmentKind.MONEY, "Un aporte", null, BigDecimal.TEN, "COP", "Ana", null)));
+            register.commitments(initiative, List.of());
+            wrong.correct(initiative, new NamedWrongly.Name(name, null, true, false), "No participa");
+        });
+        assertThat(jdbc.queryForObject("SELECT count(*) FROM actor WHERE name = ?", Integer.class, name))
+                .isZero();
+        assertThat(records.compare())
+                .filteredOn(
+                        it -> it.stream().equals(Stream.initiative(initiative).name()))
+                .isEmpty();
+    }
+}

@@ -1,0 +1,15 @@
+package org.hito.organisation.register;
+
+/** A firm of which everything is known that the rules ask of a participant. */
+public final class KnownFirm {
+
+    /** The same, as what is sent of an organisation has it. */
+    public static final String JSON =
+            "\"kind\":\"FIRM\",\"municipality\":\"Bello\",\"constituted\":true,\"chainLinks\":[\"MACHINERY\"]";
+
+    private KnownFirm() {}
+
+    public static ActorFacts named(String name) {
+        return new ActorFacts(name, ActorKind.FIRM, ChainLink.MACHINERY, null, null, "Bello", null, null, true);
+    }
+}

@@ -1,0 +1,210 @@
+package org.hito.organisation.sheet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import org.dhatim.fastexcel.Workbook;
+import org.dhatim.fastexcel.Worksheet;
+import org.hito.document.sheet.LeftOut;
+import org.hito.document.sheet.Sheet;
+import org.hito.document.sheet.SheetReader;
+import org.hito.organisation.register.ActorKind;
+import org.hito.platform.BadInput;
+import org.hito.testing.HitoTest;
+import org.hito.workflow.engine.DeployedForms;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.MessageSource;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Lists as chambers keep them and as people, Windows and spreadsheets save them; all firms are invented. */
+@HitoTest
+class FilesAsSavedTest {
+
+    private static final Locale SPANISH = Locale.forLanguageTag("es");
+
+    @Autowired
+    SheetWords words;
+
+    @Autowired
+    DeployedForms forms;
+
+    @Autowired
+    JsonMapper json;
+
+    @Autowired
+    MessageSource texts;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "windows-1252", "IBM850", "x-MacRoman"})
+    void letters_are_those_that_were_typed_whatever_saved_them(String charset) {
+        String text = "Nombre;Municipio\r\nPanela Ñandú del Río S.A.S.;Popayán\r\nPEÑA & MUÑOZ HORNOS LTDA.;IBAGUÉ\r\n";
+
+        Sheet sheet = read("a.csv", text.getBytes(Charset.forName(charset)));
+
+        assertThat(sheet.header()).containsExactly("Nombre", "Municipio");
+        assertThat(sheet.lines())
+                .extracting(Sheet.Line::cells)
+                .containsExactly(
+                        List.of("Panela Ñandú del Río S.A.S.", "Popayán"),
+                        List.of("PEÑA & MUÑOZ HORNOS LTDA.", "IBAGUÉ"));
+    }
+
+    @Test
+    void the_apostrophe_of_a_word_processor_is_one() {
+        byte[] saved = "Nombre\r\nL’Atelier d’Argile S.A.S.\r\n".getBytes(Charset.forName("windows-1252"));
+
+        assertThat(read("a.csv", saved).lines().get(0).cell(0)).isEqualTo("L’Atelier d’Argile S.A.S.");
+    }
+
+    @Test
+    void names_that_would_come_out_wrong_are_refused() {
+        byte[] cyrillic = "Nombre\r\nГончарная мастерская\r\n".getBytes(Charset.forName("windows-1251"));
+
+        assertThatThrownBy(() -> read("a.csv", cyrillic))
+                .isInstanceOfSatisfying(
+                        BadInput.class, it -> assertThat(it.messageKey()).isEqualTo("problem.sheet-letters"));
+    }
+
+    @Test
+    void headings_are_found_below_titles_and_sums_are_no_firms() throws IOException {
+        byte[] saved = workbook(book -> {
+            Worksheet list = book.newWorksheet("Listado");
+            line(list, 0, "CÁMARA DE COMERCIO DE LA SABANA");
+            line(list, 1, "Empresas renovadas a 30 de junio");
+            line(list, 3, "RAZÓN SOCIAL", "NIT", "DV", "Tipo de actor");
+            line(list, 4, "ALFARERÍA ÑAPANGA S.A.S.", "901850004", "4", "Empresa");
+            line(list, 5, "TOTAL", "1");
+            line(list, 6, "Total: 1");
+            line(book.newWorksheet("Notas"), 0, "Fuente: registro mercantil");
+        });
+
+        Sheet sheet = read("a.xlsx", saved).withoutSums(words::sum);
+
+        assertThat(sheet.lines()).extracting(Sheet.Line::number).containsExactly(5);
+        assertThat(sheet.left())
+                .containsExactly(
+                        new LeftOut(LeftOut.Kind.TITLE, 1, "CÁMARA DE COMERCIO DE LA SABANA"),
+                        new LeftOut(LeftOut.Kind.TITLE, 2, "Empresas renovadas a 30 de junio"),
+                        new LeftOut(LeftOut.Kind.SHEET, 0, "Notas"),
+                        new LeftOut(LeftOut.Kind.TOTAL, 6, "TOTAL"),
+                        new LeftOut(LeftOut.Kind.TOTAL, 7, "Total: 1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "901850004",
+                "901.850.004",
+                "901,850,004",
+                "901850004.0",
+                "NIT 901850004-4",
+                "901.850.004 – 4",
+                "0901850004-4",
+                "9018500044",
+                "901 850 004-4"
+            })
+    void a_tax_id_is_the_same_however_it_is_written(String written) {
+        ImportLine line = check("Nombre\tNIT\nAlfarería Ñapanga\t" + written + "\u00a0\n", ActorKind.FIRM);
+
+        assertThat(line.errors()).isEmpty();
+        assertThat(line.facts().taxId()).isEqualTo("901850004-4");
+    }
+
+    @Test
+    void a_wrong_check_digit_stays_wrong() {
+        assertThat(check("Nombre\tNIT\nAlfarería Ñapanga\t901850004-5\n", ActorKind.FIRM)
+                        .errors())
+                .singleElement()
+                .satisfies(it -> assertThat(it.field()).isEqualTo("taxId"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "#N/A",
+                "#N/D",
+                "#¡REF!",
+                "#REF!",
+                "#DIV/0!",
+                "#¡DIV/0!",
+                "#VALUE!",
+                "#¡VALOR!",
+                "#¿NOMBRE?",
+                "Err:502",
+                "####"
+            })
+    void a_cell_that_holds_an_error_is_reported_and_no_town(String error) {
+        ImportLine line = check("Nombre;Municipio\nAlfarería Ñapanga;" + error + "\n", ActorKind.FIRM);
+
+        assertThat(line.errors()).singleElement().satisfies(it -> {
+            assertThat(it.field()).isEqualTo("municipality");
+            assertThat(it.message(texts, SPANISH)).contains("tiene el error " + error);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Microempresa, MICRO",
+        "Pequeña empresa, SMALL",
+        "Mediana empresa, MEDIUM",
+        "Gran empresa, LARGE",
+        "PEQUEÑA, SMALL"
+    })
+    void sizes_are_called_as_the_register_of_companies_calls_them(String written, String size) {
+        assertThat(check("Nombre;Tamaño\nAlfarería Ñapanga;" + written + "\n", ActorKind.FIRM)
+                        .facts()
+                        .size())
+                .hasToString(size);
+    }
+
+    @Test
+    void a_list_that_tells_no_kind_asks_for_one() {
+        Sheet sheet = read("a.csv", "Razón social;NIT\nAlfarería;901850004\n".getBytes(StandardCharsets.UTF_8));
+
+        assertThatThrownBy(() -> Columns.of(sheet, words, SPANISH, ColumnsTold.NOTHING))
+                .isInstanceOf(ColumnsUnclear.class);
+        assertThat(Columns.of(sheet, words, SPANISH, new ColumnsTold(null, ActorKind.ACADEMIA))
+                        .of(sheet.lines().get(0), Column.KIND))
+                .isEqualTo("ACADEMIA");
+    }
+
+    private ImportLine check(String text, ActorKind kind) {
+        Sheet sheet = read("a.csv", text.getBytes(StandardCharsets.UTF_8));
+        Columns columns = Columns.of(sheet, words, SPANISH, new ColumnsTold(null, kind));
+        return new LineCheck(forms.latest("register-actor").schema(), columns, words, json)
+                .check(sheet.lines().get(0));
+    }
+
+    private Sheet read(String name, byte[] content) {
+        return new SheetReader().read(name, content, words::known);
+    }
+
+    private interface Filling {
+        void fill(Workbook book);
+    }
+
+    private static byte[] workbook(Filling filling) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (Workbook book = new Workbook(bytes, "Hito", "1.0")) {
+            filling.fill(book);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static void line(Worksheet sheet, int row, String... cells) {
+        for (int i = 0; i < cells.length; i++) {
+            sheet.value(row, i, cells[i]);
+        }
+    }
+}

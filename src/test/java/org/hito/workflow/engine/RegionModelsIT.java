@@ -1,0 +1,184 @@
+package org.hito.workflow.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.camunda.bpm.engine.RepositoryService;
+import org.camunda.bpm.engine.RuntimeService;
+import org.hito.creation.phase.CreationScene;
+import org.hito.platform.startup.StartupRefused;
+import org.hito.platform.web.AllTexts;
+import org.hito.testing.HitoTest;
+import org.hito.workflow.region.ModelFault;
+import org.hito.workflow.region.RegionModels;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
+
+/** What a region draws itself goes before what comes with Hito, is held to the method, and is never lost. */
+@HitoTest(properties = "hito.test.alone=region-models")
+class RegionModelsIT {
+
+    private static final Path REGION = Path.of("src/test/resources/region");
+    private static final String MOBILISATION = "bpmn/creation/phase-mobilisation.bpmn";
+
+    @Autowired
+    ModelDeployment deployment;
+
+    @Autowired
+    RepositoryService repository;
+
+    @Autowired
+    RuntimeService runtime;
+
+    @Autowired
+    CreationScene creation;
+
+    @Autowired
+    Models models;
+
+    @Autowired
+    DeployedForms forms;
+
+    @Autowired
+    AllTexts texts;
+
+    @Test
+    void survivesThreeNewJarsAndWorkUnderWayKeepsItsModel() throws IOException {
+        SortedMap<String, byte[]> standard = ModelDeployment.models();
+        RegionModels own = new RegionSource(REGION.toString(), repository).with(standard);
+        deployment.deploy(own.together());
+        CreationScene.Stage stage = creation.registered();
+        String running = definition(stage);
+
+        for (int jar = 1; jar <= 3; jar++) {
+            standard.put(MOBILISATION, newer(standard, jar));
+            deployment.deploy(new RegionSource("", repository).with(standard).together());
+        }
+
+        assertThat(models.outline("phase-strategy", latest("phase-strategy")))
+                .extracting(Models.Part::id)
+                .contains("UserTask_MeasureWater");
+        assertThat(forms.latest("measure-water").schema().field("water")).isPresent();
+        assertThat(latest("phase-mobilisation"))
+                .isEqualTo(repository.getProcessDefinition(running).getVersion() + 3);
+        creation.work(stage);
+        assertThat(definition(stage)).isEqualTo(running);
+
+        deployment.deploy(new RegionSource("none", repository).with(standard).together());
+        assertThat(models.outline("phase-strategy", latest("phase-strategy")))
+                .extracting(Models.Part::id)
+                .doesNotContain("UserTask_MeasureWater");
+    }
+
+    @Test
+    void speaksEnglishWhereItGivesSomeAndNeverThatOfAnotherText() throws IOException {
+        texts.putFirst(
+                new RegionSource(REGION.toString(), repository)
+                        .with(ModelDeployment.models())
+                        .english(),
+                Locale.ENGLISH);
+
+        assertThat(english("phase-strategy.UserTask_MeasureWater")).isEqualTo("Measure the water");
+        assertThat(english("creation.write-narrative.narrative")).isNull();
+        assertThat(english("creation.write-narrative")).isEqualTo("Write the strategic narrative");
+        texts.putFirst(Map.of(), Locale.ENGLISH);
+    }
+
+    private String definition(CreationScene.Stage stage) {
+        return runtime.createProcessInstanceQuery()
+                .processInstanceBusinessKey(stage.initiative().toString(), "phase-mobilisation")
+                .singleResult()
+                .getProcessDefinitionId();
+    }
+
+    private String english(String key) {
+        return texts.getMessage(key, null, null, Locale.ENGLISH);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+            creation/phase-strategy.bpmn | camunda:formRef="map-cluster" | camunda:formRef="no-form" | UserTask_MapCluster: asks by the form 'no-form'
+            creation/phase-strategy.bpmn | ${compileDossierDelegate} | ${runtime.exec()} | ServiceTask_CompileDossier: calls '${runtime.exec()}'
+            creation/phase-strategy.bpmn | targetRef="ServiceTask_CompileDossier" | targetRef="EndEvent_PhaseSubmitted" | rule 'evidence'
+            creation/phase-strategy.bpmn | ${round &gt; 1} | ${round &gt; 9} | rule 'way back'
+            creation/phase-structuring.bpmn | sourceRef="UserTask_AssessInstitutions" targetRef="UserTask_SecureResources" | sourceRef="UserTask_AssessInstitutions" targetRef="UserTask_DesignOrganisation" | rule 'funding'
+            creation/initiative-lifecycle.bpmn | sourceRef="CallActivity_Strategy" targetRef="CallActivity_ApproveStrategy" | sourceRef="CallActivity_Strategy" targetRef="CallActivity_Structuring" | CallActivity_Strategy: breaks the rule 'council gate'
+            """)
+    void eachFaultNamesFileElementAndMend(String file, String was, String is, String told) throws IOException {
+        SortedMap<String, byte[]> standard = ModelDeployment.models();
+        String name = "bpmn/" + file;
+        String model = new String(standard.get(name), StandardCharsets.UTF_8);
+        assertThat(model).contains(was);
+        SortedMap<String, byte[]> region =
+                new TreeMap<>(Map.of(name, model.replace(was, is).getBytes(StandardCharsets.UTF_8)));
+
+        assertThat(new RegionModels(standard, region).faults())
+                .extracting(ModelFault::toString)
+                .anySatisfy(it -> assertThat(it).startsWith(name).contains(told));
+        assertThatThrownBy(() -> RegionSource.checked(standard, region)).isInstanceOf(StartupRefused.class);
+    }
+
+    @Test
+    void whatComesWithHitoKeepsItsOwnRules() throws IOException {
+        SortedMap<String, byte[]> standard = ModelDeployment.models();
+
+        assertThat(new RegionModels(standard, standard).faults()).isEmpty();
+    }
+
+    @Test
+    void theCommandSaysTheSameBeforeAStart(@TempDir Path folder) throws IOException {
+        assertThat(said(REGION)).contains("all of them can be used");
+
+        Path form = Files.createDirectories(folder.resolve("forms/creation")).resolve("write-narrative.form");
+        Files.writeString(
+                form,
+                Files.readString(REGION.resolve("forms/creation/write-narrative.form"))
+                        .replace("\"key\": \"narrative\"", "\"key\": \"story\""));
+        Files.writeString(folder.resolve("Plan.docx"), "");
+        assertThat(said(folder))
+                .contains("Plan.docx: is not read")
+                .contains("forms/creation/write-narrative.form, narrative: is gone");
+        assertThat(said(folder.resolve("nowhere"))).contains("is no folder");
+    }
+
+    private static String said(Path folder) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        boolean usable = CheckModels.usable(folder, new PrintStream(out, true, StandardCharsets.UTF_8));
+        String text = out.toString(StandardCharsets.UTF_8);
+        assertThat(usable).isEqualTo(!text.contains("to mend"));
+        return text;
+    }
+
+    private int latest(String process) {
+        return repository
+                .createProcessDefinitionQuery()
+                .processDefinitionKey(process)
+                .latestVersion()
+                .singleResult()
+                .getVersion();
+    }
+
+    /** The model as a later version of Hito has it. */
+    private static byte[] newer(SortedMap<String, byte[]> standard, int jar) {
+        return new String(standard.get(MOBILISATION), StandardCharsets.UTF_8)
+                .replaceFirst("camunda:versionTag=\"[^\"]*\"", "camunda:versionTag=\"jar-" + jar + "\"")
+                .getBytes(StandardCharsets.UTF_8);
+    }
+}

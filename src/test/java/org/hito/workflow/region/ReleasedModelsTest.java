@@ -1,0 +1,107 @@
+package org.hito.workflow.region;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.hito.form.FormSchema;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A regional folder that was valid for a release stays valid when the shipped models change. */
+class ReleasedModelsTest {
+
+    private static final String FORM = "forms/creation/record-commitments.form";
+
+    private final SortedMap<String, byte[]> released = RegionFolder.read(
+                    Path.of("src/test/resources/released/18e81ffd/region"))
+            .files();
+    private final SortedMap<String, byte[]> shipped =
+            RegionFolder.read(Path.of("target/classes")).files();
+
+    @Test
+    void theReleasedFolderPassesTodaysCheck() {
+        assertThat(released).hasSize(153);
+        assertThat(new RegionModels(shipped, released).faults()).isEmpty();
+    }
+
+    @Test
+    void theListInTheJarMatchesTheReleasedFolder() {
+        Map<String, Set<String>> fields = new TreeMap<>();
+        released.forEach((file, content) -> {
+            if (file.endsWith(".form")) {
+                FormSchema form = FormSchema.read(file, new String(content, UTF_8));
+                fields.put(
+                        file, FormCheck.answers(form.fields(), new TreeMap<>()).keySet());
+            }
+        });
+
+        assertThat(ReleasedModels.load()).isEqualTo(new ReleasedModels(Vocabulary.of(released), fields));
+    }
+
+    @Test
+    void aRegionalFormMayLackAFieldThatWasAddedLater() {
+        shipped.put(FORM, withField(shipped.get(FORM), "textfield"));
+
+        assertThat(faults(FORM, released.get(FORM))).isEmpty();
+    }
+
+    @Test
+    void aRegionalFormThatHasTheAddedFieldKeepsItsType() {
+        shipped.put(FORM, withField(shipped.get(FORM), "textfield"));
+
+        assertThat(faults(FORM, withField(released.get(FORM), "number")))
+                .singleElement()
+                .asString()
+                .contains("addedLater: was a textfield");
+    }
+
+    @Test
+    void aCopyOfAnUnreleasedFormKeepsAllItsFields() {
+        String file = "forms/creation/unreleased.form";
+        byte[] copy = replaced(released.get(FORM), "\"record-commitments\"", "\"unreleased\"");
+        shipped.put(file, withField(copy, "textfield"));
+
+        assertThat(faults(file, copy)).singleElement().asString().contains("addedLater: is gone");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "bpmn/creation/phase-strategy.bpmn, ${compileDossierDelegate}, ${successorDelegate}",
+        "bpmn/creation/phase-strategy.bpmn, ${round &gt; 1}, ${successor &gt; 1}",
+        "bpmn/council/council-approval.bpmn, name=\"council., name=\"successor."
+    })
+    void aReleasedNameStaysPermittedWhenShippedModelsNoLongerUseIt(String file, String name, String successor) {
+        assertThat(new String(released.get(file), UTF_8)).contains(name);
+        shipped.replaceAll((any, content) -> replaced(content, name, successor));
+
+        assertThat(faults(file, released.get(file))).isEmpty();
+    }
+
+    private List<ModelFault> faults(String file, byte[] regional) {
+        return new RegionModels(shipped, new TreeMap<>(Map.of(file, regional))).faults();
+    }
+
+    private static byte[] withField(byte[] form, String type) {
+        JsonNode json = JsonMapper.shared().readTree(form);
+        json.withArrayProperty("components")
+                .addObject()
+                .put("type", type)
+                .put("id", "Field_AddedLater")
+                .put("key", "addedLater")
+                .put("label", "Campo nuevo");
+        return JsonMapper.shared().writeValueAsBytes(json);
+    }
+
+    private static byte[] replaced(byte[] content, String from, String to) {
+        return new String(content, UTF_8).replace(from, to).getBytes(UTF_8);
+    }
+}
