@@ -3,7 +3,7 @@ package org.hito.admin;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
@@ -61,7 +61,7 @@ public class Incidents {
     public void retry(String id) {
         people.require(Role.ADMINISTRATOR);
         jobs.retry(id);
-        trail.record(TrailEntry.of(Stream.SYSTEM, "upkeep.retried").with("job", id));
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "upkeep.retried").with("job", id));
     }
 
     /** Refusals of our own are keys of sentences, whatever else failed speaks for itself. */

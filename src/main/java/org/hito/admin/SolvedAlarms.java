@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailAlarm;
@@ -85,7 +86,7 @@ public class SolvedAlarms implements EarlierFacts {
     @Transactional
     public void putAway() {
         reader();
-        trail.record(TrailEntry.of(org.hito.audit.Stream.SYSTEM, PUT_AWAY));
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, PUT_AWAY));
     }
 
     /** Up to when each person had put them away while a table told of it. */
@@ -96,7 +97,7 @@ public class SolvedAlarms implements EarlierFacts {
                         SELECT a.person, p.display_name, a.until FROM upkeep_alarms_put_away a JOIN person p ON p.id = a.person
                         ORDER BY a.until, a.person
                         """)
-                .query((row, n) -> TrailEntry.of(org.hito.audit.Stream.SYSTEM, PUT_AWAY_BEFORE)
+                .query((row, n) -> TrailEntry.of(AuditStream.SYSTEM, PUT_AWAY_BEFORE)
                         .with(PERSON, row.getString(1))
                         .with("name", row.getString(2))
                         .with(UNTIL, row.getTimestamp(3).toInstant().toString()))

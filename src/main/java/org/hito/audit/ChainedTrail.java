@@ -113,7 +113,7 @@ class ChainedTrail implements Trail, Trail.EngineHistory {
         @Override
         public void beforeCommit(boolean readOnly) {
             if (!unattached.isEmpty()) {
-                add(signed(TrailEntry.of(Stream.SYSTEM, "audit.steps-recorded"), Actor.PROCESS));
+                add(signed(TrailEntry.of(AuditStream.SYSTEM, "audit.steps-recorded"), Actor.PROCESS));
             }
             write();
         }

@@ -57,7 +57,7 @@ class CheckpointClock implements SmartLifecycle {
         checkpoints
                 .begin()
                 .ifPresent(last -> transaction.executeWithoutResult(
-                        status -> trail.record(TrailEntry.of(Stream.SYSTEM, Restorations.STOPPED)
+                        status -> trail.record(TrailEntry.of(AuditStream.SYSTEM, Restorations.STOPPED)
                                 .with("checkpoint", last.number())
                                 .with("since", last.at().toString()))));
     }

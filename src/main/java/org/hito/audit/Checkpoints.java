@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.hito.audit.CheckpointFiles.Reading;
 import org.hito.audit.TrailVerifier.Flaw;
 import org.hito.audit.TrailVerifier.Problem;
@@ -79,7 +80,7 @@ public class Checkpoints {
         return alarms;
     }
 
-    public List<TrailAlarm> alarms(Stream stream) {
+    public List<TrailAlarm> alarms(AuditStream stream) {
         return alarms.stream().filter(it -> it.stream().equals(stream.name())).toList();
     }
 
@@ -121,7 +122,7 @@ public class Checkpoints {
     }
 
     /** The last checkpoint if it names where a stream stands now, or one that does: for a paper that prints it. */
-    public Checkpoint naming(Stream stream) {
+    public Checkpoint naming(AuditStream stream) {
         return make(List.of(), Set.of(), stream.name());
     }
 
@@ -238,7 +239,7 @@ public class Checkpoints {
         flaws.stream()
                 .flatMap(it -> it == Flaw.CHECKPOINT_CHANGED
                         ? reading.changed().stream().map(number -> new Problem(number, it))
-                        : java.util.stream.Stream.of(new Problem(0, it)))
+                        : Stream.of(new Problem(0, it)))
                 .forEach(it -> add(all, TrailAlarm.found(TrailAlarm.CHECKPOINTS, it, now)));
         found.forEach(it -> add(all, it));
         continuity

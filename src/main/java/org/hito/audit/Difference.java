@@ -39,7 +39,7 @@ public record Difference(
     public static final String INITIATIVE = "initiative";
 
     /** A step can be logged in another stream than that of its initiative; it concerns both. */
-    public boolean concerns(Stream history) {
+    public boolean concerns(AuditStream history) {
         return stream.equals(history.name())
                 || PROCESS_KINDS.contains(kind) && history.name().equals(INITIATIVE + ":" + ids.get(INITIATIVE));
     }

@@ -95,7 +95,7 @@ public class EraseValues {
         jdbc.query("SELECT pg_advisory_xact_lock(hashtext('audit.erase'))", row -> {});
         List<Change> changes = changes(words, staying);
         for (Change change : changes) {
-            TrailEntry entry = TrailEntry.of(new Stream(change.found.stream), ValueCheck.ERASED)
+            TrailEntry entry = TrailEntry.of(new AuditStream(change.found.stream), ValueCheck.ERASED)
                     .with("entry", change.found.seq)
                     .with(ValueCheck.VALUES, parsed(change.told()));
             for (Map.Entry<String, String> one : why.entrySet()) {

@@ -43,7 +43,7 @@ public class HashedEntries {
     }
 
     /** From the first entry to the last that is asked for, within a transaction so that a long stream does not come at once. */
-    public void each(Stream stream, long last, Consumer<Hashed> reader) {
+    public void each(AuditStream stream, long last, Consumer<Hashed> reader) {
         jdbc.query(
                 """
                 SELECT e.stream, e.seq, e.at, e.actor_kind, e.actor, e.event, e.leaf, e.hash, v.salt, v.data

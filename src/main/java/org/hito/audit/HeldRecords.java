@@ -26,8 +26,8 @@ public class HeldRecords {
      *
      * @param kinds those that are asked for
      */
-    public void each(Collection<Stream> streams, Predicate<Kind> kinds, Consumer<HeldValue> each) {
-        Collection<String> names = streams.stream().map(Stream::name).toList();
+    public void each(Collection<AuditStream> streams, Predicate<Kind> kinds, Consumer<HeldValue> each) {
+        Collection<String> names = streams.stream().map(AuditStream::name).toList();
         records.stream().flatMap(it -> it.kinds().stream()).filter(kinds).forEach(it -> of(it, names)
                 .held(each));
     }

@@ -105,7 +105,7 @@ public class History {
     }
 
     /** One entry of a stream. */
-    public Optional<HistoryEntry> entry(Stream stream, long seq) {
+    public Optional<HistoryEntry> entry(AuditStream stream, long seq) {
         return jdbc.sql(SELECT + " AND e.seq = :seq")
                 .param("stream", stream.name())
                 .param("seq", seq)
@@ -131,7 +131,7 @@ public class History {
     }
 
     /** The first entry of an event that holds this value, unless it has been erased. */
-    public Optional<HistoryEntry> find(Stream stream, String event, String key, String value) {
+    public Optional<HistoryEntry> find(AuditStream stream, String event, String key, String value) {
         return jdbc.sql(
                         SELECT
                                 + " AND e.event = :event AND audit_readable(v.data) ->> CAST(:key AS text) = :value ORDER BY e.seq LIMIT 1")
@@ -144,7 +144,7 @@ public class History {
     }
 
     /** SHA-256 (hex) of evidence by document id, as entries of this event sealed it; documents without one are left out. */
-    public Map<String, String> evidence(Stream stream, String event, Collection<String> documents) {
+    public Map<String, String> evidence(AuditStream stream, String event, Collection<String> documents) {
         Map<String, String> sealed = new HashMap<>();
         jdbc.sql("SELECT leaf FROM audit_entry WHERE stream = ? AND event = ? AND leaf LIKE ANY (?) ORDER BY seq DESC")
                 .params(
@@ -164,7 +164,7 @@ public class History {
      * @param things ids, each with the key by which entries hold it
      */
     public PageOf<HistoryEntry> about(
-            Stream stream, Map<String, String> things, boolean newestFirst, @Nullable String after, int limit) {
+            AuditStream stream, Map<String, String> things, boolean newestFirst, @Nullable String after, int limit) {
         List<String> ids = List.copyOf(things.keySet());
         Cursor cursor = Cursor.parse(after, 1);
         return PageOf.cut(
@@ -217,7 +217,7 @@ public class History {
     }
 
     /** People who have entries in any of the streams; each is found by one step through the index. */
-    public Set<UUID> actors(Collection<Stream> streams) {
+    public Set<UUID> actors(Collection<AuditStream> streams) {
         return jdbc.sql(
                         """
                         WITH RECURSIVE one (stream, actor) AS (
@@ -228,13 +228,13 @@ public class History {
                             ORDER BY e.actor LIMIT 1) FROM one WHERE actor IS NOT NULL)
                         SELECT DISTINCT actor FROM one WHERE actor IS NOT NULL
                         """)
-                .param(streams.stream().map(Stream::name).toArray(String[]::new))
+                .param(streams.stream().map(AuditStream::name).toArray(String[]::new))
                 .query(UUID.class)
                 .set();
     }
 
     /** Number of the last entry of an event, or 0 where there is none. */
-    public long last(Stream stream, String event) {
+    public long last(AuditStream stream, String event) {
         return jdbc.sql("SELECT coalesce(max(seq), 0) FROM audit_entry WHERE stream = ? AND event = ?")
                 .params(stream.name(), event)
                 .query(Long.class)
@@ -242,10 +242,10 @@ public class History {
     }
 
     /** The same of several streams by their names; one without such an entry is left out. */
-    public Map<String, Long> last(Collection<Stream> streams, String event) {
+    public Map<String, Long> last(Collection<AuditStream> streams, String event) {
         Map<String, Long> last = new HashMap<>();
         jdbc.sql("SELECT stream, max(seq) FROM audit_entry WHERE stream = ANY (?) AND event = ? GROUP BY stream")
-                .params(streams.stream().map(Stream::name).toArray(String[]::new), event)
+                .params(streams.stream().map(AuditStream::name).toArray(String[]::new), event)
                 .query(row -> {
                     last.put(row.getString(1), row.getLong(2));
                 });
@@ -253,7 +253,7 @@ public class History {
     }
 
     /** Kinds of event in the stream: what stands before the dot, by alphabet; each event is found by one step through the index. */
-    public List<String> kinds(Stream stream) {
+    public List<String> kinds(AuditStream stream) {
         return jdbc.sql(
                         """
                         WITH RECURSIVE one (event) AS (
@@ -296,7 +296,7 @@ public class History {
     }
 
     /** When the newest entry of the stream was written, or null for an empty one. */
-    public @Nullable Instant lastChange(Stream stream) {
+    public @Nullable Instant lastChange(AuditStream stream) {
         return jdbc.sql(
                         "SELECT e.at FROM audit_stream s JOIN audit_entry e ON e.stream = s.name AND e.seq = s.seq WHERE s.name = ?")
                 .param(stream.name())

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param until first moment that is too late
  */
 public record HistoryQuery(
-        Stream stream,
+        AuditStream stream,
         @Nullable Set<UUID> actors,
         @Nullable String event,
         @Nullable Instant from,
         @Nullable Instant until,
         boolean newestFirst) {
 
-    public static HistoryQuery all(Stream stream) {
+    public static HistoryQuery all(AuditStream stream) {
         return new HistoryQuery(stream, null, null, null, null, false);
     }
 }

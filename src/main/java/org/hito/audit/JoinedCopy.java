@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.hito.audit.Restorations.Restoration;
 import org.hito.audit.commit.KeptKey;
@@ -53,7 +54,7 @@ public final class JoinedCopy {
         HeadLog heads = new HeadLog(data);
         Checkpoints checkpoints = new Checkpoints(data, heads, jdbc, transaction, json, clock);
         checkpoints.goOnAfter(Math.max(last, new RememberedCheckpoints(jdbc).last()));
-        TrailEntry entry = TrailEntry.of(Stream.SYSTEM, "audit.copy-joined")
+        TrailEntry entry = TrailEntry.of(AuditStream.SYSTEM, "audit.copy-joined")
                 .with("person", person)
                 .with("aside", aside);
         ChainedTrail trail =
@@ -111,7 +112,7 @@ public final class JoinedCopy {
     }
 
     private static List<Path> heads(Path folder) throws IOException {
-        try (java.util.stream.Stream<Path> all = Files.list(folder)) {
+        try (Stream<Path> all = Files.list(folder)) {
             return all.filter(it -> it.getFileName().toString().startsWith("heads-"))
                     .toList();
         }

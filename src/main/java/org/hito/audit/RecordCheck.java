@@ -101,7 +101,7 @@ public class RecordCheck {
     /** Compares all kinds of records of one initiative. */
     public void compare(UUID initiative) {
         List<Kind> kinds = kinds(it -> true);
-        String history = org.hito.audit.Stream.initiative(initiative).name();
+        String history = AuditStream.initiative(initiative).name();
         UUID next = new UUID(initiative.getMostSignificantBits(), initiative.getLeastSignificantBits() + 1);
         Share share = new Share(initiative, next, true);
         List<Difference> found = new ArrayList<>();
@@ -143,7 +143,7 @@ public class RecordCheck {
      *
      * @param histories where those that are gone from their table are missed
      */
-    public List<Difference> named(Set<org.hito.audit.Stream> histories, Set<String> names, Set<String> ids) {
+    public List<Difference> named(Set<AuditStream> histories, Set<String> names, Set<String> ids) {
         List<Kind> asked = kinds(it -> names.contains(it.name()));
         List<Difference> found = Objects.requireNonNull(
                 moment.execute(status -> differences(asked, histories, null, it -> it.named(ids), it -> it.only(ids))));
@@ -170,7 +170,7 @@ public class RecordCheck {
      */
     private List<Difference> differences(
             List<Kind> kinds,
-            Set<org.hito.audit.Stream> besides,
+            Set<AuditStream> besides,
             @Nullable String page,
             Function<Rows, List<Row>> some,
             UnaryOperator<RecordPairs> meant) {
@@ -179,7 +179,7 @@ public class RecordCheck {
         Set<String> streams = Stream.concat(
                         besides.stream(),
                         rows.values().stream().flatMap(Collection::stream).map(Row::stream))
-                .map(org.hito.audit.Stream::name)
+                .map(AuditStream::name)
                 .collect(Collectors.toSet());
         List<Difference> found = new ArrayList<>();
         if (!streams.isEmpty()) {
@@ -208,19 +208,19 @@ public class RecordCheck {
      *
      * @param histories none for all
      */
-    public List<Difference> in(Set<org.hito.audit.Stream> histories, Set<String> names) {
+    public List<Difference> in(Set<AuditStream> histories, Set<String> names) {
         List<Kind> asked = kinds(it -> names.contains(it.name()));
         return PastMoment.read() == null
                 ? Objects.requireNonNull(moment.execute(status -> differences(asked, histories)))
                 : differences(asked, histories);
     }
 
-    private List<Difference> differences(List<Kind> kinds, Set<org.hito.audit.Stream> histories) {
+    private List<Difference> differences(List<Kind> kinds, Set<AuditStream> histories) {
         if (histories.isEmpty()) {
             return differences(kinds);
         }
         List<Difference> found = new ArrayList<>();
-        Set<String> names = histories.stream().map(org.hito.audit.Stream::name).collect(Collectors.toSet());
+        Set<String> names = histories.stream().map(AuditStream::name).collect(Collectors.toSet());
         compare(kinds, told.of(kinds, names), it -> it.rows().of(histories), found);
         return found;
     }
@@ -254,7 +254,7 @@ public class RecordCheck {
     }
 
     private static boolean isOfInitiative(String history) {
-        return new org.hito.audit.Stream(history).initiative().isPresent();
+        return new AuditStream(history).initiative().isPresent();
     }
 
     /** Each with the histories that belong to it; none where all can be compared at once. */
@@ -273,7 +273,7 @@ public class RecordCheck {
             int end = Math.min(i + most, initiatives.size());
             UUID until = end == initiatives.size()
                     ? LAST
-                    : new org.hito.audit.Stream(initiatives.get(end))
+                    : new AuditStream(initiatives.get(end))
                             .initiative()
                             .orElseThrow();
             shares.put(new Share(from, until, true), initiatives.subList(i, end));

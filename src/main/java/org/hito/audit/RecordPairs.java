@@ -210,7 +210,7 @@ final class RecordPairs {
     private void differences(Key key, Side told, Side kept, Consumer<Difference> found) {
         // looked for once something differs, and then once
         SingletonSupplier<Optional<String>> page = SingletonSupplier.of(() ->
-                Optional.ofNullable(kept.path == null ? kind.missedOn(new Stream(key.stream), ids(key)) : kept.path));
+                Optional.ofNullable(kept.path == null ? kind.missedOn(new AuditStream(key.stream), ids(key)) : kept.path));
         for (String field : kind.fields()) {
             Value entered = told.value(field);
             Value stands = kept.value(field);

@@ -40,7 +40,7 @@ class RecordedRefusals implements RefusalLog {
 
     private static TrailEntry entry(
             String problem, String method, String path, String detail, List<Object> figures, String origin) {
-        TrailEntry entry = TrailEntry.of(Stream.SYSTEM, "access.refused")
+        TrailEntry entry = TrailEntry.of(AuditStream.SYSTEM, "access.refused")
                 .with("problem", problem)
                 .with("method", method)
                 .with("path", path)

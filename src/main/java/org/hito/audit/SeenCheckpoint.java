@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
 public record SeenCheckpoint(String content, String hash, Map<String, Pin> heads) {
 
     /** Number of the last entry that it saw, 0 for a stream that it does not name. */
-    public long last(Stream stream) {
+    public long last(AuditStream stream) {
         return heads.getOrDefault(stream.name(), Pin.START).seq();
     }
 
-    public Set<Stream> streams() {
-        return heads.keySet().stream().map(Stream::new).collect(Collectors.toSet());
+    public Set<AuditStream> streams() {
+        return heads.keySet().stream().map(AuditStream::new).collect(Collectors.toSet());
     }
 }

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  * @param evidence SHA-256 (hex) of evidence by document id
  */
 public record TrailEntry(
-        Stream stream,
+        AuditStream stream,
         String event,
         Map<String, @Nullable Object> data,
         @Nullable String reference,
         Map<String, String> evidence) {
 
-    public static TrailEntry of(Stream stream, String event) {
+    public static TrailEntry of(AuditStream stream, String event) {
         return new TrailEntry(stream, event, Map.of(), null, Map.of());
     }
 

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -106,11 +107,11 @@ public class TrailVerifier {
         return verdicts;
     }
 
-    public Verdict verify(Stream stream) {
+    public Verdict verify(AuditStream stream) {
         return checkpoints.now(() -> one(stream));
     }
 
-    private Verdict one(Stream stream) {
+    private Verdict one(AuditStream stream) {
         Appended appended = checkpoints.appended();
         Walked walked = walk(stream.name(), checkpoints.pins(), appended);
         keep(List.of(walked), appended);
@@ -144,7 +145,7 @@ public class TrailVerifier {
                 .toList();
     }
 
-    private java.util.stream.Stream<TrailAlarm> alarms(String stream) {
+    private Stream<TrailAlarm> alarms(String stream) {
         return checkpoints.alarms().stream().filter(it -> it.stream().equals(stream));
     }
 

@@ -91,7 +91,7 @@ public interface TrailedRecords {
 
         /** The page where a record is missed that only its entry tells of, or null where the page has gone with it. */
         @Nullable
-        String missedOn(Stream history, Map<String, String> named) {
+        String missedOn(AuditStream history, Map<String, String> named) {
             return match == Match.LAST && named.size() == 1 ? null : rows.page(history, named);
         }
     }
@@ -105,7 +105,7 @@ public interface TrailedRecords {
      */
     record Share(UUID from, UUID until, boolean initiatives) {
 
-        private boolean has(Stream history) {
+        private boolean has(AuditStream history) {
             return history.initiative()
                     .map(UUID::toString)
                     .map(it -> initiatives && it.compareTo(from.toString()) >= 0 && it.compareTo(until.toString()) < 0)
@@ -129,7 +129,7 @@ public interface TrailedRecords {
         }
 
         /** Those that these histories tell of. */
-        default List<Row> of(Set<Stream> histories) {
+        default List<Row> of(Set<AuditStream> histories) {
             return all().stream().filter(it -> histories.contains(it.stream())).toList();
         }
 
@@ -144,7 +144,7 @@ public interface TrailedRecords {
         }
 
         /** @param named what names a record, by field of the entry */
-        default @Nullable String page(Stream history, Map<String, String> named) {
+        default @Nullable String page(AuditStream history, Map<String, String> named) {
             return null;
         }
     }
@@ -221,10 +221,10 @@ public interface TrailedRecords {
      * @param values by the fields of the entry
      * @param path page that shows it, or null where that is only looked for once it differs
      */
-    record Row(Stream stream, Map<String, ?> ids, Map<String, @Nullable Object> values, @Nullable String path) {
+    record Row(AuditStream stream, Map<String, ?> ids, Map<String, @Nullable Object> values, @Nullable String path) {
 
         /** @param values those that name the record among them */
-        public Row(Stream stream, Map<String, @Nullable Object> values, @Nullable String path) {
+        public Row(AuditStream stream, Map<String, @Nullable Object> values, @Nullable String path) {
             this(stream, values, values, path);
         }
     }

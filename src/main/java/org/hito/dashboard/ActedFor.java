@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.hito.audit.AuditStream;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.PeopleNames;
 import org.hito.audit.PeopleNames.Name;
-import org.hito.audit.Stream;
 import org.hito.initiative.Directions;
 import org.hito.initiative.Directions.Direction;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ class ActedFor {
     /** Who did what one of the entries tells; null where the process did. */
     Function<HistoryEntry, @Nullable Name> in(List<HistoryEntry> entries) {
         List<Direction> standIns = directions.standIns(entries.stream()
-                .flatMap(it -> new Stream(it.stream()).initiative().stream())
+                .flatMap(it -> new AuditStream(it.stream()).initiative().stream())
                 .collect(Collectors.toSet()));
         Set<UUID> ids = new HashSet<>();
         entries.stream().map(HistoryEntry::actor).forEach(it -> add(ids, it));
@@ -55,7 +55,7 @@ class ActedFor {
         Name name = actor == null ? null : names.get(actor);
         return actor == null || name == null
                 ? name
-                : new Stream(entry.stream())
+                : new AuditStream(entry.stream())
                         .initiative()
                         .flatMap(it -> Directions.actedFor(standIns, it, actor, entry.at()))
                         .map(names::get)

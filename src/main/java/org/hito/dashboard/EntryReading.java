@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.EraseValues;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
@@ -166,7 +167,7 @@ public class EntryReading {
     /** Everything in the data of an entry but a form, which {@link #form} reads better; what was corrected comes first. */
     public List<Line> lines(HistoryEntry entry) {
         return EraseValues.erasedIn(entry)
-                .flatMap(it -> history.entry(new org.hito.audit.Stream(entry.stream()), it))
+                .flatMap(it -> history.entry(new AuditStream(entry.stream()), it))
                 .map(it -> repeating(entry, it))
                 .orElseGet(() -> plain(entry));
     }

@@ -11,10 +11,10 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.hito.audit.AuditStream;
 import org.hito.audit.EraseValues;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
-import org.hito.audit.Stream;
 import org.hito.council.round.ClosedPapers;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
@@ -254,7 +254,7 @@ class HistorySight {
                 .map(it -> it.id().toString())
                 .collect(Collectors.toUnmodifiableSet());
         ClosedPapers closed = roundAccess.papersClosed(initiative.id());
-        long submitted = history.last(Stream.initiative(initiative.id()), "initiative.milestone-submitted");
+        long submitted = history.last(AuditStream.initiative(initiative.id()), "initiative.milestone-submitted");
         Set<String> shown = sight == Sight.BODY
                 ? projects.shown().stream().map(UUID::toString).collect(Collectors.toUnmodifiableSet())
                 : Set.of();
@@ -277,7 +277,7 @@ class HistorySight {
                 .collect(Collectors.toUnmodifiableSet());
         Map<UUID, ClosedPapers> closed = roundAccess.papersClosed(sights.keySet());
         Map<String, Long> submitted = history.last(
-                sights.keySet().stream().map(Stream::initiative).toList(), "initiative.milestone-submitted");
+                sights.keySet().stream().map(AuditStream::initiative).toList(), "initiative.milestone-submitted");
         Set<String> shown = sights.containsValue(Sight.BODY)
                 ? projects.shown().stream().map(UUID::toString).collect(Collectors.toUnmodifiableSet())
                 : Set.of();
@@ -288,7 +288,7 @@ class HistorySight {
                         id -> new Glance(
                                 Objects.requireNonNull(sights.get(id)),
                                 reader,
-                                submitted.getOrDefault(Stream.initiative(id).name(), 0L),
+                                submitted.getOrDefault(AuditStream.initiative(id).name(), 0L),
                                 closed.getOrDefault(id, ClosedPapers.NONE),
                                 open,
                                 shown,
@@ -323,7 +323,7 @@ class HistorySight {
         if (!sight.submittedOnly()) {
             return true;
         }
-        Stream stream = Stream.initiative(initiative.id());
+        AuditStream stream = AuditStream.initiative(initiative.id());
         return !roundAccess.papersClosed(initiative.id()).cover(enteredAt)
                 && history.entry(stream, history.last(stream, "initiative.milestone-submitted"))
                         .filter(it -> !enteredAt.isAfter(it.at()))

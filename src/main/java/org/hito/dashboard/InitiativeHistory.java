@@ -11,11 +11,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.HistoryQuery;
 import org.hito.audit.PeopleNames;
-import org.hito.audit.Stream;
 import org.hito.council.item.ItemTitles;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -123,7 +124,7 @@ public class InitiativeHistory {
     @Transactional(readOnly = true)
     public Told entry(UUID id, String seq) {
         Initiative initiative = access.visible(id);
-        HistoryEntry entry = past.one(HistoryEntry::at, () -> history.entry(Stream.initiative(id), number(seq))
+        HistoryEntry entry = past.one(HistoryEntry::at, () -> history.entry(AuditStream.initiative(id), number(seq))
                 .orElseThrow(() -> new NotFound("problem.entry-not-found")));
         return told(List.of(entry), sight.on(initiative)).get(0);
     }
@@ -152,11 +153,11 @@ public class InitiativeHistory {
     /** Names of those who have entries, for a choice. */
     public Map<UUID, PeopleNames.Name> people(UUID id) {
         return people.names(
-                history.actors(List.of(Stream.initiative(access.visible(id).id()))));
+                history.actors(List.of(AuditStream.initiative(access.visible(id).id()))));
     }
 
     public List<String> kinds(UUID id) {
-        return history.kinds(Stream.initiative(access.visible(id).id()));
+        return history.kinds(AuditStream.initiative(access.visible(id).id()));
     }
 
     /** Entries of any stream, for whoever may see that stream whole; steps say what they were about. */
@@ -195,7 +196,7 @@ public class InitiativeHistory {
     private List<Told> told(List<HistoryEntry> entries, Map<UUID, String> about, Predicate<HistoryEntry> open) {
         Function<HistoryEntry, PeopleNames.@Nullable Name> actors = actedFor.in(entries);
         Map<HistoryEntry, HistoryEntry> held = holders.in(entries);
-        Map<UUID, String> named = names.in(java.util.stream.Stream.concat(entries.stream(), held.values().stream())
+        Map<UUID, String> named = names.in(Stream.concat(entries.stream(), held.values().stream())
                 .toList());
         Map<String, String> subjects = subjects(entries.stream()
                 .filter(it -> it.event().startsWith(TASK) && open.test(it))
@@ -227,7 +228,7 @@ public class InitiativeHistory {
     }
 
     private static HistoryQuery query(Initiative initiative, Filter filter) {
-        Stream stream = Stream.initiative(initiative.id());
+        AuditStream stream = AuditStream.initiative(initiative.id());
         Phase phase = filter.phase();
         Instant begun = phase == null ? null : begun(initiative, phase);
         Instant since = filter.since();

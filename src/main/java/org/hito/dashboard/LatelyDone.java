@@ -13,11 +13,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.History.Place;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.PeopleNames;
-import org.hito.audit.Stream;
 import org.hito.dashboard.InitiativeHistory.Told;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -115,7 +115,7 @@ public class LatelyDone {
     public Map<UUID, PeopleNames.Name> people(InitiativeChoice among) {
         if (!among.many()) {
             return names.names(history.actors(among.options().stream()
-                    .map(it -> Stream.initiative(it.id()))
+                    .map(it -> AuditStream.initiative(it.id()))
                     .toList()));
         }
         PersonView reader = people.current();
@@ -151,7 +151,7 @@ public class LatelyDone {
                         + " ORDER BY e.at DESC, e.seq DESC LIMIT :limit) e")
                 .param(
                         "streams",
-                        each.stream().map(it -> Stream.initiative(it).name()).toArray(String[]::new))
+                        each.stream().map(it -> AuditStream.initiative(it).name()).toArray(String[]::new))
                 .params(inTime(from, to))
                 .query(FOUND)
                 .list()
@@ -244,7 +244,7 @@ public class LatelyDone {
                 .params(inTime(asked.from(), asked.to()));
         sql = asked.initiative() == null
                 ? sql
-                : sql.param("asked", Stream.initiative(asked.initiative()).name());
+                : sql.param("asked", AuditStream.initiative(asked.initiative()).name());
         sql = asked.person() == null ? sql : sql.param("actor", asked.person());
         sql = cursor == null
                 ? sql

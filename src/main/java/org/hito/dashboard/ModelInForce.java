@@ -1,9 +1,9 @@
 package org.hito.dashboard;
 
 import java.util.Optional;
+import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
-import org.hito.audit.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -25,7 +25,7 @@ public class ModelInForce {
                 .filter(it ->
                         entry.event().startsWith("task.") && !entry.event().equals(OPENED))
                 .map(it -> it.get("task"))
-                .flatMap(it -> history.find(new Stream(entry.stream()), OPENED, "task", String.valueOf(it)))
+                .flatMap(it -> history.find(new AuditStream(entry.stream()), OPENED, "task", String.valueOf(it)))
                 .map(HistoryEntry::reference)
                 .orElse(null);
     }

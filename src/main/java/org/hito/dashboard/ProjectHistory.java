@@ -3,8 +3,8 @@ package org.hito.dashboard;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
 import org.hito.audit.History;
-import org.hito.audit.Stream;
 import org.hito.council.round.RoundList;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.NotAllowed;
@@ -52,7 +52,7 @@ public class ProjectHistory {
         UUID initiative = project.initiative();
         Map<String, String> things = new HashMap<>(Map.of(id.toString(), "project"));
         if (!access.seesWorkOf(initiative)) {
-            return history.about(Stream.initiative(initiative), things, newestFirst, after, limit)
+            return history.about(AuditStream.initiative(initiative), things, newestFirst, after, limit)
                     .with(found -> sentences.toldInProject(
                             found.stream().map(HistorySight::outsideTheTeam).toList()));
         }
@@ -64,7 +64,7 @@ public class ProjectHistory {
                     things.put(it.item().id().toString(), "item");
                 });
         HistorySight.Glance glance = sight.on(initiatives.get(initiative));
-        return history.about(Stream.initiative(initiative), things, newestFirst, after, limit)
+        return history.about(AuditStream.initiative(initiative), things, newestFirst, after, limit)
                 .with(found -> sentences.toldInProject(HistorySight.cut(found, glance)));
     }
 }

@@ -1,6 +1,6 @@
 package org.hito.dashboard;
 
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
@@ -29,20 +29,20 @@ public class ReadingTrail {
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void read(String path) {
         if (people.current().has(Role.AUDITOR)) {
-            trail.record(TrailEntry.of(Stream.SYSTEM, "audit.read").with("path", Paths.readable(path)));
+            trail.record(TrailEntry.of(AuditStream.SYSTEM, "audit.read").with("path", Paths.readable(path)));
         }
     }
 
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void exported(String path, String format) {
-        trail.record(TrailEntry.of(Stream.SYSTEM, "audit.exported")
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "audit.exported")
                 .with("path", Paths.readable(path))
                 .with("format", format));
     }
 
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void verified(String path, boolean whole) {
-        trail.record(TrailEntry.of(Stream.SYSTEM, "audit.verified")
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "audit.verified")
                 .with("path", Paths.readable(path))
                 .with("whole", whole));
     }

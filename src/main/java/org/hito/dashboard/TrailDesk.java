@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryQuery;
-import org.hito.audit.Stream;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.dashboard.InitiativeHistory.Told;
@@ -34,7 +34,7 @@ public class TrailDesk {
      * @param person username or name
      */
     public record Filter(
-            Stream stream,
+            AuditStream stream,
             @Nullable String kind,
             @Nullable String person,
             @Nullable Instant from,
@@ -89,7 +89,7 @@ public class TrailDesk {
         return new PageOf<>(sentences.told(page.items()), page.next());
     }
 
-    public Told entry(Stream stream, String seq) {
+    public Told entry(AuditStream stream, String seq) {
         mustAudit();
         return sentences
                 .told(List.of(history.entry(stream, InitiativeHistory.number(seq))
@@ -97,7 +97,7 @@ public class TrailDesk {
                 .get(0);
     }
 
-    public List<String> kinds(Stream stream) {
+    public List<String> kinds(AuditStream stream) {
         mustAudit();
         return history.kinds(stream);
     }

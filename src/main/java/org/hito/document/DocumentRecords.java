@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.TrailedRecords;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +78,7 @@ class DocumentRecords implements TrailedRecords {
         }
 
         @Override
-        public @Nullable String page(Stream history, Map<String, String> named) {
+        public @Nullable String page(AuditStream history, Map<String, String> named) {
             return history.initiative()
                     .map(it -> places.getObject().page(it, named.getOrDefault(DOCUMENT, "")))
                     .orElse(null);
@@ -89,7 +89,7 @@ class DocumentRecords implements TrailedRecords {
         return asked.query((row, n) -> {
                     String id = row.getString("id");
                     return new Row(
-                            Stream.initiative(row.getObject("initiative", UUID.class)),
+                            AuditStream.initiative(row.getObject("initiative", UUID.class)),
                             Map.of(
                                     DOCUMENT,
                                     id,

@@ -7,9 +7,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.Stream;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.Ids;
 import org.hito.platform.past.Past;
@@ -75,6 +75,6 @@ public class SealedFiles {
     }
 
     private Map<String, String> sealed(UUID initiative, Set<String> ids) {
-        return ids.isEmpty() ? Map.of() : history.evidence(Stream.initiative(initiative), UPLOADED, ids);
+        return ids.isEmpty() ? Map.of() : history.evidence(AuditStream.initiative(initiative), UPLOADED, ids);
     }
 }

@@ -5,7 +5,7 @@ import java.text.Normalizer;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.initiative.Initiative;
@@ -98,7 +98,7 @@ public class UploadDocument {
                 currentActor.person(),
                 now);
         file.store(bytes -> insert(document, bytes));
-        trail.record(TrailEntry.of(Stream.initiative(initiativeId), SealedFiles.UPLOADED)
+        trail.record(TrailEntry.of(AuditStream.initiative(initiativeId), SealedFiles.UPLOADED)
                 .with("document", document.id().toString())
                 .with("name", file.name())
                 .with("mediaType", file.mediaType())

@@ -6,7 +6,7 @@ import java.time.OffsetDateTime;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.platform.CurrentActor;
@@ -56,7 +56,7 @@ public class CalendarAddresses {
                 .param("language", language.getLanguage())
                 .param("now", PeopleQueries.utc(clock.instant()))
                 .update();
-        trail.record(TrailEntry.of(Stream.SYSTEM, "identity.calendar-address-made"));
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "identity.calendar-address-made"));
         return secret;
     }
 
@@ -68,7 +68,7 @@ public class CalendarAddresses {
         if (gone == 0) {
             throw new NotFound("problem.calendar-address-not-found");
         }
-        trail.record(TrailEntry.of(Stream.SYSTEM, "identity.calendar-address-withdrawn"));
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "identity.calendar-address-withdrawn"));
     }
 
     /** Since when the acting person has one. */

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.platform.NotAllowed;
@@ -253,7 +253,7 @@ public class PeopleRegister {
 
     /** Whoever is of a firm can be forgotten, and stands in the trail by username. */
     static TrailEntry entry(String event, Person person) {
-        return TrailEntry.of(Stream.SYSTEM, event)
+        return TrailEntry.of(AuditStream.SYSTEM, event)
                 .with("person", person.id.toString())
                 .with("name", person.organisation == null ? person.displayName : person.username);
     }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.hito.audit.AuditStream;
 import org.hito.audit.ErasedWords;
-import org.hito.audit.Stream;
 import org.hito.audit.TrailEntry;
 import org.hito.audit.TrailedRecords;
 import org.hito.audit.record.EarlierFacts;
@@ -189,10 +189,10 @@ class PersonRecords implements TrailedRecords, SummaryPages, EarlierFacts {
     @Override
     public Optional<Summary> summary(String page) {
         if (page.equals(ALL)) {
-            return Optional.of(new Summary(Stream.SYSTEM, Set.of(ROLE, PERSON, ACCOUNT)));
+            return Optional.of(new Summary(AuditStream.SYSTEM, Set.of(ROLE, PERSON, ACCOUNT)));
         }
         return ONE.thing(page)
-                .map(person -> new Summary(Stream.SYSTEM, Set.of(ROLE), it -> person.toString()
+                .map(person -> new Summary(AuditStream.SYSTEM, Set.of(ROLE), it -> person.toString()
                         .equals(it.ids().get(PERSON))))
                 .or(() -> named(page));
     }
@@ -203,7 +203,7 @@ class PersonRecords implements TrailedRecords, SummaryPages, EarlierFacts {
         return named.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Summary(
-                        Stream.SYSTEM,
+                        AuditStream.SYSTEM,
                         Set.of(PERSON),
                         it -> named.contains(it.ids().getOrDefault(PERSON, ""))));
     }
@@ -216,7 +216,7 @@ class PersonRecords implements TrailedRecords, SummaryPages, EarlierFacts {
                         SELECT p.id, CASE WHEN p.organisation IS NULL THEN p.display_name ELSE p.username END AS name, u.role
                         FROM person_role_untold u JOIN person p ON p.id = u.person ORDER BY p.username, u.role
                         """)
-                .query((row, n) -> TrailEntry.of(Stream.SYSTEM, HAD)
+                .query((row, n) -> TrailEntry.of(AuditStream.SYSTEM, HAD)
                         .with(PERSON, row.getString("id"))
                         .with(NAME, row.getString(NAME))
                         .with(ROLE, row.getString(ROLE)))
@@ -248,7 +248,7 @@ class PersonRecords implements TrailedRecords, SummaryPages, EarlierFacts {
                     Map<String, @Nullable Object> held = new HashMap<>();
                     held.put(ROLE, row.getString("held"));
                     return new Row(
-                            Stream.SYSTEM, Map.of(PERSON, row.getString("id"), ROLE, row.getString(ROLE)), held, ALL);
+                            AuditStream.SYSTEM, Map.of(PERSON, row.getString("id"), ROLE, row.getString(ROLE)), held, ALL);
                 })
                 .list();
     }

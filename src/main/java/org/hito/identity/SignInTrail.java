@@ -1,7 +1,7 @@
 package org.hito.identity;
 
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ class SignInTrail {
 
     @Transactional
     public boolean signedInBy(UUID person, String provider) {
-        trail.record(TrailEntry.of(Stream.SYSTEM, "identity.signed-in-by")
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "identity.signed-in-by")
                 .with("person", person.toString())
                 .with("provider", provider));
         return true;
@@ -47,14 +47,14 @@ class SignInTrail {
     }
 
     private void from(String event, @Nullable UUID person, String address) {
-        trail.record(TrailEntry.of(Stream.SYSTEM, event)
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, event)
                 .with("person", person == null ? null : person.toString())
                 .with("origin", address));
     }
 
     @SuppressWarnings("NullAway") // Void has no other value
     private Void record(String event, @Nullable UUID person) {
-        trail.record(TrailEntry.of(Stream.SYSTEM, event).with("person", person == null ? null : person.toString()));
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, event).with("person", person == null ? null : person.toString()));
         return null;
     }
 }

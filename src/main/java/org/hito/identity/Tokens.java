@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.platform.Actor;
@@ -137,7 +137,7 @@ public class Tokens {
 
     private void record(UUID by, String event, UUID token) {
         currentActor.as(Actor.person(by), () -> {
-            trail.record(TrailEntry.of(Stream.SYSTEM, event).with("token", token.toString()));
+            trail.record(TrailEntry.of(AuditStream.SYSTEM, event).with("token", token.toString()));
             return by;
         });
     }

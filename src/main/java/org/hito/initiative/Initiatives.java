@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.platform.NotFound;
@@ -165,7 +165,7 @@ public class Initiatives {
         if (data.secretary() != null) {
             team.add(initiative.id(), data.secretary(), TeamRole.SECRETARY, now);
         }
-        TrailEntry registered = TrailEntry.of(Stream.initiative(initiative.id()), "initiative.registered")
+        TrailEntry registered = TrailEntry.of(AuditStream.initiative(initiative.id()), "initiative.registered")
                 .with("reference", reference)
                 .with("name", data.name())
                 .with("territory", data.territory())

@@ -6,7 +6,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
@@ -119,7 +119,7 @@ public class PassDirection {
     }
 
     private TrailEntry entry(UUID initiative, String event, UUID person, UUID director) {
-        TrailEntry entry = TrailEntry.of(Stream.initiative(initiative), event)
+        TrailEntry entry = TrailEntry.of(AuditStream.initiative(initiative), event)
                 .with("person", person.toString())
                 .with("insteadOf", director.toString())
                 .with("name", name(person))

@@ -5,6 +5,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.Role;
@@ -85,7 +86,7 @@ class TeamPlaces implements SeatsToFill {
     }
 
     private void record(String event, UUID initiative, UUID person, TeamRole role) {
-        TrailEntry entry = TrailEntry.of(org.hito.audit.Stream.initiative(initiative), event)
+        TrailEntry entry = TrailEntry.of(AuditStream.initiative(initiative), event)
                 .with("person", person.toString())
                 .with("role", role.name());
         trail.record(team.tell(entry, initiative));

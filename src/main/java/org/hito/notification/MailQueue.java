@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
@@ -161,7 +162,7 @@ public class MailQueue implements Figures {
             throw StateMoved.slip("problem.mail-sent");
         }
         mails.retry(id, clock.instant());
-        trail.record(TrailEntry.of(org.hito.audit.Stream.SYSTEM, "notification.retried")
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "notification.retried")
                 .with("mail", id.toString()));
         return line(mails.find(id).orElse(mail), people.all(readers(List.of(mail))));
     }
@@ -171,7 +172,7 @@ public class MailQueue implements Figures {
     public int retryAll() {
         people.require(Role.ADMINISTRATOR);
         int again = mails.retry(null, clock.instant()) + outbox.retry(clock.instant());
-        trail.record(TrailEntry.of(org.hito.audit.Stream.SYSTEM, "notification.all-retried")
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "notification.all-retried")
                 .with("count", again));
         return again;
     }

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.Addressee;
@@ -84,7 +84,7 @@ public class SendTestMail {
         TestMailResult result = send(administrator, address);
         // The audit log is permanent, so it does not record the address.
         transaction.executeWithoutResult(status -> trail.record(
-                TrailEntry.of(Stream.SYSTEM, result.sent ? "notification.test-sent" : "notification.test-failed")));
+                TrailEntry.of(AuditStream.SYSTEM, result.sent ? "notification.test-sent" : "notification.test-failed")));
         return result;
     }
 

@@ -28,8 +28,8 @@ class AppendedByOwnerTest {
     @TempDir
     Path other;
 
-    private final Stream stream = Stream.initiative(UUID.randomUUID());
-    private final Stream second = Stream.initiative(UUID.randomUUID());
+    private final AuditStream stream = AuditStream.initiative(UUID.randomUUID());
+    private final AuditStream second = AuditStream.initiative(UUID.randomUUID());
     private OwnedTrail trail;
 
     @BeforeEach
@@ -86,7 +86,7 @@ class AppendedByOwnerTest {
 
     @Test
     void aHistoryThatWasMadeUpIsNamed() {
-        Stream made = Stream.initiative(UUID.randomUUID());
+        AuditStream made = AuditStream.initiative(UUID.randomUUID());
         trail.append(made, "forged");
         trail.checkpoint();
         assertThat(trail.alarms())

@@ -28,11 +28,11 @@ class CheckpointsOfManyStreamsIT extends CheckpointsTest {
     private static final int MANY = 60;
 
     private final JsonMapper json = JsonMapper.builder().build();
-    private final List<Stream> still = streams(MANY);
+    private final List<AuditStream> still = streams(MANY);
 
-    private static List<Stream> streams(int count) {
+    private static List<AuditStream> streams(int count) {
         return IntStream.range(0, count)
-                .mapToObj(i -> Stream.initiative(UUID.randomUUID()))
+                .mapToObj(i -> AuditStream.initiative(UUID.randomUUID()))
                 .toList();
     }
 
@@ -214,7 +214,7 @@ class CheckpointsOfManyStreamsIT extends CheckpointsTest {
             all.put(CheckpointFiles.number(file), statement(file).path("heads"));
         }
         Map<Map<String, Long>, List<Long>> found = new HashMap<>();
-        for (Stream one : still.subList(0, 8)) {
+        for (AuditStream one : still.subList(0, 8)) {
             long last = trail.heads().get(one.name()).seq();
             for (long seq : LongStream.rangeClosed(1, last).toArray()) {
                 Map<String, Long> wanted = Map.of(one.name(), seq);

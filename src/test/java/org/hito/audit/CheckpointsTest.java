@@ -30,8 +30,8 @@ class CheckpointsTest {
     @TempDir
     Path data;
 
-    final Stream stream = Stream.initiative(UUID.randomUUID());
-    final Stream other = Stream.initiative(UUID.randomUUID());
+    final AuditStream stream = AuditStream.initiative(UUID.randomUUID());
+    final AuditStream other = AuditStream.initiative(UUID.randomUUID());
     OwnedTrail trail;
 
     @BeforeEach

@@ -30,7 +30,7 @@ class EraseValuesTest {
     @TempDir
     Path data;
 
-    private final Stream stream = Stream.initiative(UUID.randomUUID());
+    private final AuditStream stream = AuditStream.initiative(UUID.randomUUID());
     private OwnedTrail trail;
 
     @BeforeEach

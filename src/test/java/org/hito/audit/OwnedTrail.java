@@ -110,18 +110,18 @@ final class OwnedTrail implements AutoCloseable {
         return checkpoints.make();
     }
 
-    long provedBefore(Stream stream, long seq) {
+    long provedBefore(AuditStream stream, long seq) {
         return checkpoints.provedBefore(stream.name(), seq);
     }
 
-    void record(Stream stream, String... events) {
+    void record(AuditStream stream, String... events) {
         for (String event : events) {
             transaction().executeWithoutResult(status -> trail.record(TrailEntry.of(stream, "test." + event)));
         }
     }
 
     /** One entry in each, at once. */
-    void record(List<Stream> streams) {
+    void record(List<AuditStream> streams) {
         transaction()
                 .executeWithoutResult(status -> streams.forEach(it -> trail.record(TrailEntry.of(it, "test.at-once"))));
     }
@@ -131,7 +131,7 @@ final class OwnedTrail implements AutoCloseable {
     }
 
     /** As the first released versions wrote them: one commitment to all values together. */
-    void recordAsBefore(Stream stream, Map<String, Object> data) {
+    void recordAsBefore(AuditStream stream, Map<String, Object> data) {
         record(TrailEntry.of(stream, "test.before"));
         Map<String, Object> last = owner.queryForMap(
                 "SELECT seq, prev, leaf FROM audit_entry WHERE stream = ? ORDER BY seq DESC LIMIT 1", stream.name());
@@ -173,7 +173,7 @@ final class OwnedTrail implements AutoCloseable {
                         .erase(words, List.of(staying), Map.of("ground", "REQUEST"))));
     }
 
-    String values(Stream stream, long seq) {
+    String values(AuditStream stream, long seq) {
         return owner.queryForObject(
                 "SELECT data FROM audit_value WHERE stream = ? AND seq = ?", String.class, stream.name(), seq);
     }
@@ -211,7 +211,7 @@ final class OwnedTrail implements AutoCloseable {
     }
 
     /** Replaces all entries behind a number by others that are chained rightly. */
-    void rewrite(Stream stream, long behind, String... events) {
+    void rewrite(AuditStream stream, long behind, String... events) {
         for (String table : List.of("audit_value", "audit_entry")) {
             asOwner("DELETE FROM " + table + " WHERE stream = ? AND seq > ?", stream.name(), behind);
         }
@@ -227,14 +227,14 @@ final class OwnedTrail implements AutoCloseable {
     }
 
     /** Puts entries at the end that are chained rightly. The key of the application is not the owner's. */
-    void append(Stream stream, String... events) {
+    void append(AuditStream stream, String... events) {
         appendAsCopy(data.resolve("nobody"), stream, events);
         asOwner("DELETE FROM audit_commit WHERE public_key = ?", (Object)
                 new KeptKey(data.resolve("nobody")).now().encodedPublicKey());
     }
 
     /** The same signed by a key of the owner's own, as a copy of the application would. */
-    void appendAsCopy(Path made, Stream stream, String... events) {
+    void appendAsCopy(Path made, AuditStream stream, String... events) {
         for (String event : events) {
             new ChainWriter(owner, new KeptKey(made))
                     .append(List.of(new ChainedTrail.Pending(
@@ -243,13 +243,13 @@ final class OwnedTrail implements AutoCloseable {
     }
 
     /** Entries with their values, to be put back exactly. */
-    List<Map<String, Object>> rows(Stream stream) {
+    List<Map<String, Object>> rows(AuditStream stream) {
         return owner.queryForList(
                 "SELECT e.*, v.salt, v.data FROM audit_entry e JOIN audit_value v USING (stream, seq) WHERE stream = ? ORDER BY seq",
                 stream.name());
     }
 
-    void putBack(Stream stream, List<Map<String, Object>> rows) {
+    void putBack(AuditStream stream, List<Map<String, Object>> rows) {
         rewrite(stream, 0);
         for (Map<String, Object> row : rows) {
             asOwner(

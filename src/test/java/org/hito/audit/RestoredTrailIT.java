@@ -33,7 +33,7 @@ class RestoredTrailIT {
     @TempDir
     Path other;
 
-    private final Stream stream = Stream.initiative(UUID.randomUUID());
+    private final AuditStream stream = AuditStream.initiative(UUID.randomUUID());
     private OwnedTrail trail;
 
     @BeforeEach
@@ -41,7 +41,7 @@ class RestoredTrailIT {
         trail = new OwnedTrail(data);
         // many others, so that most checkpoints build upon an earlier one
         trail.record(IntStream.range(0, 40)
-                .mapToObj(i -> Stream.initiative(UUID.randomUUID()))
+                .mapToObj(i -> AuditStream.initiative(UUID.randomUUID()))
                 .toList());
         trail.record(stream, "one", "two");
         trail.checkpoint();

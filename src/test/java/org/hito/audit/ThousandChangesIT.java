@@ -116,7 +116,7 @@ class ThousandChangesIT {
         private final JdbcTemplate owner;
         private final KeptKey key;
         private final Checkpoints checkpoints;
-        private final Stream stream = Stream.body(UUID.randomUUID());
+        private final AuditStream stream = AuditStream.body(UUID.randomUUID());
 
         Look(TransactionTemplate transaction, JdbcTemplate owner, Path to) throws IOException {
             FileSystemUtils.copyRecursively(data.resolve("checkpoints"), to.resolve("checkpoints"));

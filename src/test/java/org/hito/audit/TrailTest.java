@@ -29,7 +29,7 @@ class TrailTest {
     @Autowired
     JdbcTemplate jdbc;
 
-    private final Stream stream = Stream.initiative(UUID.randomUUID());
+    private final AuditStream stream = AuditStream.initiative(UUID.randomUUID());
 
     @Test
     void entriesOfATransactionFollowOneAnotherWithoutGaps() {

@@ -11,10 +11,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.HistoryQuery;
-import org.hito.audit.Stream;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Seat;
 import org.hito.council.round.CouncilScene;
@@ -273,7 +273,7 @@ class HistoryByRoleTest {
                 .contains("council.recusal-claimed", "council.recusal-upheld");
 
         List<HistoryEntry> recorded = PageOf.all(after ->
-                        entries.page(HistoryQuery.all(Stream.initiative(asked.initiative())), after, PageLimit.MAX))
+                        entries.page(HistoryQuery.all(AuditStream.initiative(asked.initiative())), after, PageLimit.MAX))
                 .filter(it -> it.event().startsWith("council.recusal-"))
                 .toList();
         assertThat(told.told(recorded)).hasSize(2).allMatch(it -> it.sentence().contains(name));

@@ -25,6 +25,7 @@ import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.hito.assurance.proof.UnpackedProof;
 import org.hito.audit.AnotherCopy;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
@@ -383,7 +384,7 @@ class TamperedDatabaseIT {
     @Test
     void a_whoever_makes_up_a_copy_of_hito_is_told_to_those_who_can_ask(@TempDir Path folder) throws Exception {
         assertThat(page("auditor", "/")).doesNotContain("met-title");
-        new AnotherCopy(folder, database).write(TrailEntry.of(org.hito.audit.Stream.SYSTEM, "audit.read"));
+        new AnotherCopy(folder, database).write(TrailEntry.of(AuditStream.SYSTEM, "audit.read"));
         checkpoints.make();
 
         String seq = asOwner(List.of(), "SELECT seq FROM audit_stream WHERE name = 'system'");

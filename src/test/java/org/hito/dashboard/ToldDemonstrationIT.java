@@ -20,12 +20,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.hito.assurance.desk.TrailSearch;
 import org.hito.assurance.desk.web.ThingsOfEntry;
+import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.HistoryQuery;
-import org.hito.audit.Stream;
 import org.hito.council.item.ItemTitles;
 import org.hito.dashboard.InitiativeHistory.Filter;
 import org.hito.dashboard.InitiativeHistory.Told;
@@ -291,7 +292,7 @@ class ToldDemonstrationIT {
     }
 
     /** What the person reads of the first pages of all histories. */
-    private java.util.stream.Stream<HistoryEntry> read(String person) {
+    private Stream<HistoryEntry> read(String person) {
         return person.equals("auditor")
                 ? entries().stream().flatMap(List::stream)
                 : jdbc.sql("SELECT id FROM initiative").query(UUID.class).list().stream()
@@ -299,22 +300,22 @@ class ToldDemonstrationIT {
                             try {
                                 return PageOf.all(after -> told.page(it, Filter.OLDEST_FIRST, after, PageLimit.MAX));
                             } catch (ProblemException notTheirs) {
-                                return java.util.stream.Stream.empty();
+                                return Stream.empty();
                             }
                         })
                         .map(InitiativeHistory.Told::entry);
     }
 
-    private static java.util.stream.Stream<FormValue> inside(List<FormValue> values) {
+    private static Stream<FormValue> inside(List<FormValue> values) {
         return values.stream()
-                .flatMap(it -> java.util.stream.Stream.concat(
-                        java.util.stream.Stream.of(it),
-                        java.util.stream.Stream.concat(
+                .flatMap(it -> Stream.concat(
+                        Stream.of(it),
+                        Stream.concat(
                                 inside(it.inside()), it.rows().stream().flatMap(row -> inside(row)))));
     }
 
     private boolean isRaw(String value, Set<String> constants) {
-        return java.util.stream.Stream.of(value.split(", "))
+        return Stream.of(value.split(", "))
                 .anyMatch(it -> it.equals("true")
                         || it.equals("false")
                         || constants.contains(it) && CONSTANT.matcher(it).matches()
@@ -493,7 +494,7 @@ class ToldDemonstrationIT {
 
     /** Keys begin small, and names do not. */
     private static boolean isUnnamed(EntryReading.Line line) {
-        return java.util.stream.Stream.of(line.label().split(" · "))
+        return Stream.of(line.label().split(" · "))
                 .map(it -> it.replaceAll(" \\d+$", ""))
                 .anyMatch(it -> List.of(line.key().split("[.\\[]")).contains(it));
     }
@@ -507,7 +508,7 @@ class ToldDemonstrationIT {
                         .anyMatch(it -> messages.getMessage(it, null, null, LocaleContextHolder.getLocale()) != null);
     }
 
-    private static java.util.stream.Stream<String> found(Pattern pattern, String text) {
+    private static Stream<String> found(Pattern pattern, String text) {
         return pattern.matcher(text).results().map(MatchResult::group);
     }
 
@@ -522,11 +523,11 @@ class ToldDemonstrationIT {
                 .query((row, n) -> Map.entry(row.getString("stream"), row.getLong("last")))
                 .list()
                 .stream()
-                .map(it -> entries(new Stream(it.getKey()), it.getValue()))
+                .map(it -> entries(new AuditStream(it.getKey()), it.getValue()))
                 .toList();
     }
 
-    private List<HistoryEntry> entries(Stream stream, long last) {
+    private List<HistoryEntry> entries(AuditStream stream, long last) {
         return PageOf.all(after -> history.page(HistoryQuery.all(stream), after, PageLimit.MAX))
                 .takeWhile(it -> it.seq() <= last)
                 .toList();

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.admin.retention.Ground;
 import org.hito.admin.retention.PersonErasure;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.Stream;
 import org.hito.creation.phase.CreationScene;
 import org.hito.identity.PeopleRegister.Change;
 import org.hito.identity.PeopleRegister.NewPerson;
@@ -179,7 +179,7 @@ class PersonRecordsTest {
     }
 
     private List<Difference> roles(UUID person) {
-        return records.in(Set.of(Stream.SYSTEM), Set.of("role")).stream()
+        return records.in(Set.of(AuditStream.SYSTEM), Set.of("role")).stream()
                 .filter(it -> person.toString().equals(it.ids().get("person")))
                 .toList();
     }
@@ -200,7 +200,7 @@ class PersonRecordsTest {
     }
 
     private List<Difference> differences(UUID person) {
-        return records.in(Set.of(Stream.SYSTEM), Set.of("person", "account")).stream()
+        return records.in(Set.of(AuditStream.SYSTEM), Set.of("person", "account")).stream()
                 .filter(it -> person.toString().equals(it.ids().get("person")))
                 .toList();
     }

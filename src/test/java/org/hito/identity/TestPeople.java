@@ -3,7 +3,7 @@ package org.hito.identity;
 import java.time.Clock;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.springframework.boot.test.context.TestComponent;
@@ -55,7 +55,7 @@ public class TestPeople {
             people.save(person);
             // a role that the trail does not tell of counts as slipped in
             Set.of(roles)
-                    .forEach(role -> trail.record(TrailEntry.of(Stream.SYSTEM, "identity.role-given")
+                    .forEach(role -> trail.record(TrailEntry.of(AuditStream.SYSTEM, "identity.role-given")
                             .with("person", person.view().id().toString())
                             .with("name", username)
                             .with("role", role.name())));

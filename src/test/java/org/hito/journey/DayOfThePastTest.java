@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
-import org.hito.audit.Stream;
 import org.hito.audit.TrailVerifier;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
@@ -86,7 +86,7 @@ class DayOfThePastTest {
     /** Who checks from a page of the past must not take for lost what came later. */
     @Test
     void whatIsCheckedAndSignedIsWhatStandsNow() throws Exception {
-        Stream history = Stream.initiative(stage.initiative());
+        AuditStream history = AuditStream.initiative(stage.initiative());
 
         assertThat(page(
                         scene.person("auditor", "AUDITOR"),

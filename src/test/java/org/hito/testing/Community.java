@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.body.AddBody;
@@ -122,7 +122,7 @@ public class Community {
                         .params(id, role)
                         .update();
                 // a role that the trail does not tell of counts as slipped in
-                trail.record(TrailEntry.of(Stream.SYSTEM, "identity.role-given")
+                trail.record(TrailEntry.of(AuditStream.SYSTEM, "identity.role-given")
                         .with("person", id.toString())
                         .with("name", name)
                         .with("role", role));

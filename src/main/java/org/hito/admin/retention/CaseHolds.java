@@ -5,7 +5,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
@@ -79,7 +79,7 @@ public class CaseHolds {
                 .param(by)
                 .param(Timestamp.from(now))
                 .update();
-        trail.record(TrailEntry.of(Stream.SYSTEM, "keeping.hold-set")
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "keeping.hold-set")
                 .with("hold", id.toString())
                 .with("person", about == null ? null : about.toString())
                 .with("grounds", said(grounds))
@@ -99,7 +99,7 @@ public class CaseHolds {
             boolean known = all().stream().anyMatch(it -> it.id().equals(id));
             throw known ? StateMoved.slip("problem.hold-lifted") : new NotFound("problem.hold-not-found");
         }
-        trail.record(TrailEntry.of(Stream.SYSTEM, "keeping.hold-lifted")
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "keeping.hold-lifted")
                 .with("hold", id.toString())
                 .with("grounds", said(grounds))
                 .with("settledAt", now.toString()));

@@ -10,9 +10,9 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.admin.retention.ErasablePeople.Known;
 import org.hito.admin.retention.WordsOfPerson.Verdict;
+import org.hito.audit.AuditStream;
 import org.hito.audit.EraseValues;
 import org.hito.audit.ErasedWords;
-import org.hito.audit.Stream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.platform.CommunityCalendar;
@@ -180,7 +180,7 @@ public class Erasure {
         Verdict verdict = words.of(known);
         String mark = ErasedWords.MARK + calendar.today() + ": " + ground.mark() + "]";
         ErasedWords erased = erased(known, verdict, mark);
-        TrailEntry entry = TrailEntry.of(Stream.SYSTEM, "keeping.data-erased")
+        TrailEntry entry = TrailEntry.of(AuditStream.SYSTEM, "keeping.data-erased")
                 .with(kind, id.toString())
                 .with("ground", ground.name())
                 .with("acts", verdict.acts());

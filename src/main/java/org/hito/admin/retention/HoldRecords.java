@@ -3,8 +3,8 @@ package org.hito.admin.retention;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.hito.audit.AuditStream;
 import org.hito.audit.ErasedWords;
-import org.hito.audit.Stream;
 import org.hito.audit.TrailedRecords;
 import org.hito.audit.record.PagePath;
 import org.hito.audit.record.SummaryPages;
@@ -75,7 +75,7 @@ class HoldRecords implements TrailedRecords, SummaryPages {
     public Optional<Summary> summary(String page) {
         return PastMoment.read() == null
                         && (page.equals(ALL) || ERASURE.thing(page).isPresent())
-                ? Optional.of(new Summary(Stream.SYSTEM, Set.of(HOLD)))
+                ? Optional.of(new Summary(AuditStream.SYSTEM, Set.of(HOLD)))
                 : Optional.empty();
     }
 }

@@ -14,7 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import org.hito.admin.retention.DataErased;
 import org.hito.admin.retention.StandingErasures;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
@@ -184,7 +184,7 @@ public class TakeEverything {
     }
 
     private void record(String event) {
-        transaction.executeWithoutResult(status -> trail.record(TrailEntry.of(Stream.SYSTEM, event)));
+        transaction.executeWithoutResult(status -> trail.record(TrailEntry.of(AuditStream.SYSTEM, event)));
     }
 
     private void drop(Prepared there) {

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.HistoryEntry;
 import org.hito.dashboard.InitiativeHistory;
 import org.hito.dashboard.TrailDesk;
@@ -126,7 +127,7 @@ public class EventLog {
         return inOrder.of(new EntriesInOrder.Range(
                         asked.initiative == null
                                 ? null
-                                : org.hito.audit.Stream.initiative(asked.initiative)
+                                : AuditStream.initiative(asked.initiative)
                                         .name(),
                         asked.from == null ? null : calendar.startOf(asked.from),
                         asked.to == null ? null : calendar.startOf(asked.to.plusDays(1))))

@@ -10,7 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.record.SummaryPages;
 import org.hito.document.FilePlaces;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -143,9 +143,9 @@ class ShownFiles implements SummaryPages {
     private Summary summary(Page page, Matcher found) {
         Map<String, String> parts = new HashMap<>(Map.of("phase", askedPhase()));
         page.parts.forEach(it -> parts.put(it, found.group(it)));
-        Set<Stream> histories = jdbc.sql(page.initiative).params(parts).query(String.class).list().stream()
+        Set<AuditStream> histories = jdbc.sql(page.initiative).params(parts).query(String.class).list().stream()
                 .filter(Objects::nonNull)
-                .map(it -> Stream.initiative(java.util.UUID.fromString(it)))
+                .map(it -> AuditStream.initiative(java.util.UUID.fromString(it)))
                 .collect(Collectors.toSet());
         return Summary.listing(histories, FilePlaces.RECORD, () -> files(page, parts));
     }

@@ -7,8 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
-import org.hito.audit.Stream;
 import org.hito.audit.record.PagePath;
 import org.hito.audit.record.SummaryPages;
 import org.hito.identity.People;
@@ -161,7 +162,7 @@ class ShownRecords implements SummaryPages {
                     ? List.of(new Summary(Set.of(), listed, it -> true, false))
                     : List.of();
         }
-        return java.util.stream.Stream.of(
+        return Stream.of(
                         PERSON.thing(page).map(id -> new Summary(ofBodies(), Set.of(SEAT), names(id.toString()), true)),
                         on(page, COMPARED).flatMap(it -> compared(page, it)),
                         on(page, NAMING).map(it -> known(page, it)),
@@ -171,10 +172,10 @@ class ShownRecords implements SummaryPages {
     }
 
     /** The histories that tell of seats, also of a body that was taken from its table. */
-    private Set<Stream> ofBodies() {
+    private Set<AuditStream> ofBodies() {
         return jdbc.sql(
                         "SELECT 'body:' || id FROM council_body UNION SELECT name FROM audit_stream WHERE starts_with(name, 'body:')")
-                .query((row, n) -> new Stream(row.getString(1)))
+                .query((row, n) -> new AuditStream(row.getString(1)))
                 .set();
     }
 
@@ -189,10 +190,10 @@ class ShownRecords implements SummaryPages {
 
     private Optional<Summary> compared(String page, Page shown) {
         UUID thing = shown.path.thing(page).orElseThrow();
-        Set<Stream> histories = new HashSet<>();
+        Set<AuditStream> histories = new HashSet<>();
         Set<@Nullable String> pages = new HashSet<>();
         jdbc.sql(shown.things).param("id", thing).query(row -> {
-            histories.add(new Stream(row.getString("history")));
+            histories.add(new AuditStream(row.getString("history")));
             pages.add(row.getString("page"));
         });
         // one that was taken away has no page, and names what it was of

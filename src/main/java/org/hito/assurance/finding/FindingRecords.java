@@ -3,8 +3,8 @@ package org.hito.assurance.finding;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.hito.audit.AuditStream;
 import org.hito.audit.ErasedWords;
-import org.hito.audit.Stream;
 import org.hito.audit.TrailedRecords;
 import org.hito.audit.record.SummaryPages;
 import org.hito.audit.record.TrailedRows;
@@ -94,7 +94,7 @@ class FindingRecords implements TrailedRecords, SummaryPages {
     @Override
     public Optional<Summary> summary(String page) {
         return page.equals("/findings") && people.current().has(Role.AUDITOR)
-                ? Optional.of(new Summary(Stream.SYSTEM, Set.of(FINDING)))
+                ? Optional.of(new Summary(AuditStream.SYSTEM, Set.of(FINDING)))
                 : Optional.empty();
     }
 }

@@ -1,7 +1,7 @@
 package org.hito.assurance.finding;
 
 import java.time.Instant;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.springframework.stereotype.Component;
@@ -45,7 +45,7 @@ class FindingTrail {
     }
 
     private static TrailEntry of(Finding it, String event) {
-        return TrailEntry.of(Stream.SYSTEM, event)
+        return TrailEntry.of(AuditStream.SYSTEM, event)
                 .with("finding", it.id().toString())
                 .with("number", it.number())
                 .with("text", it.title());

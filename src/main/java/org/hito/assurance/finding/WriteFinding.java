@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.hito.audit.AuditStream;
 import org.hito.audit.History;
-import org.hito.audit.Stream;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.identity.People;
@@ -139,7 +139,7 @@ public class WriteFinding implements StartForm {
     private boolean known(String entry) {
         Matcher parts = ENTRY.matcher(entry);
         return parts.matches()
-                && history.entry(new Stream(parts.group(1)), Long.parseLong(parts.group(2)))
+                && history.entry(new AuditStream(parts.group(1)), Long.parseLong(parts.group(2)))
                         .isPresent();
     }
 }

@@ -6,9 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.Stream;
 import org.hito.audit.TrailVerifier;
 import org.hito.audit.TrailVerifier.Verdict;
 import org.hito.audit.record.EarlierRecords;
@@ -71,7 +71,7 @@ public class IntegrityCheck {
     public Integrity initiative(UUID id, String path) {
         access.visible(id);
         desk.mustAudit();
-        Stream stream = Stream.initiative(id);
+        AuditStream stream = AuditStream.initiative(id);
         Verdict chain = verifier.verify(stream);
         records.compare(id);
         records.on(ProcessRecords.timesOf(id));
@@ -94,7 +94,7 @@ public class IntegrityCheck {
         differences.forEach(it -> chains.putIfAbsent(it.stream(), new Verdict(it.stream(), 0, List.of(), List.of())));
         Instant since = history.provenSince().orElse(null);
         List<Integrity> results = chains.values().stream()
-                .map(it -> integrity(it, differences, it.stream().equals(Stream.SYSTEM.name()) ? since : null))
+                .map(it -> integrity(it, differences, it.stream().equals(AuditStream.SYSTEM.name()) ? since : null))
                 .toList();
         reading.verified("/audit", results.stream().allMatch(Integrity::whole));
         return results;
@@ -122,7 +122,7 @@ public class IntegrityCheck {
     }
 
     private static Integrity integrity(Verdict chain, List<Difference> known, @Nullable Instant stepsProvenSince) {
-        Stream stream = new Stream(chain.stream());
+        AuditStream stream = new AuditStream(chain.stream());
         return new Integrity(
                 chain, known.stream().filter(it -> it.concerns(stream)).toList(), stepsProvenSince);
     }

@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.History.Place;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.Stream;
 import org.hito.audit.TrailedRecords;
 import org.hito.audit.record.SummaryPages;
 import org.hito.identity.People;
@@ -55,7 +55,7 @@ public class ProcessRecords implements TrailedRecords, SummaryPages {
 
         boolean shows(Difference it) {
             return Difference.PROCESS_KINDS.contains(it.kind())
-                    && (times ? it.concerns(Stream.initiative(id)) : diagram.equals(it.path()));
+                    && (times ? it.concerns(AuditStream.initiative(id)) : diagram.equals(it.path()));
         }
     }
 
@@ -165,7 +165,7 @@ public class ProcessRecords implements TrailedRecords, SummaryPages {
         if (initiative != null) {
             ids.put(Difference.INITIATIVE, initiative.toString());
         }
-        Stream own = initiative == null ? Stream.SYSTEM : Stream.initiative(initiative);
+        AuditStream own = initiative == null ? AuditStream.SYSTEM : AuditStream.initiative(initiative);
         Place entry = it.entry();
         return new Difference(
                 step == null ? Difference.PROCESS_INSTANCE : Difference.PROCESS_STEP,

@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.hito.audit.AuditStream;
 import org.hito.audit.SeenCheckpoint;
-import org.hito.audit.Stream;
 
 /** The checkpoints of a proof, each written once and forgotten: one that lists every stream is large. */
 final class AddedCheckpoints {
@@ -15,7 +15,7 @@ final class AddedCheckpoints {
     private final ProofZip zip;
     private final Scope scope;
     private final Set<String> hashes = new HashSet<>();
-    private final Map<Stream, Long> last = new HashMap<>();
+    private final Map<AuditStream, Long> last = new HashMap<>();
 
     AddedCheckpoints(ProofZip zip, Scope scope) {
         this.zip = zip;
@@ -36,7 +36,7 @@ final class AddedCheckpoints {
     }
 
     /** Number of the last entry of a stream that one of them names, or 0: up to there its entries are needed. */
-    long last(Stream stream) {
+    long last(AuditStream stream) {
         return last.getOrDefault(stream, 0L);
     }
 }

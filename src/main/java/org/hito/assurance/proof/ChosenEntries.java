@@ -3,23 +3,23 @@ package org.hito.assurance.proof;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 
 /** Which entries are told with their values. */
 final class ChosenEntries {
 
-    private final Map<Stream, BitSet> chosen = new HashMap<>();
+    private final Map<AuditStream, BitSet> chosen = new HashMap<>();
 
-    void add(Stream stream, long entry) {
+    void add(AuditStream stream, long entry) {
         chosen.computeIfAbsent(stream, it -> new BitSet()).set(Math.toIntExact(entry));
     }
 
-    boolean has(Stream stream, long entry) {
+    boolean has(AuditStream stream, long entry) {
         return chosen.getOrDefault(stream, new BitSet()).get(Math.toIntExact(entry));
     }
 
     /** Number of the last one, or 0. */
-    long last(Stream stream) {
+    long last(AuditStream stream) {
         return Math.max(0, chosen.getOrDefault(stream, new BitSet()).length() - 1);
     }
 }

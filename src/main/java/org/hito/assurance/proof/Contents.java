@@ -3,8 +3,8 @@ package org.hito.assurance.proof;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.hito.audit.AuditStream;
 import org.hito.audit.HeldValue;
-import org.hito.audit.Stream;
 
 /**
  * All that goes into a proof, as of one moment.
@@ -19,4 +19,4 @@ record Contents(
         List<HeldValue> records,
         List<Paper> papers,
         Map<String, Long> needed,
-        Map<Stream, Instant> since) {}
+        Map<AuditStream, Instant> since) {}

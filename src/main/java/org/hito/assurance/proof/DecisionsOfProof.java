@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.hito.audit.AuditStream;
 import org.hito.audit.HeldValue;
-import org.hito.audit.Stream;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
@@ -133,7 +133,7 @@ class DecisionsOfProof {
                     "entry",
                     last == null
                             ? null
-                            : ReadablePages.history(new Stream(last.stream()), language) + "#" + last.seq());
+                            : ReadablePages.history(new AuditStream(last.stream()), language) + "#" + last.seq());
             return templates
                     .process("proof/decision", new Context(language, values))
                     .getBytes(UTF_8);

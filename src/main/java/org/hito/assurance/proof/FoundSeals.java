@@ -11,8 +11,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
 import org.hito.audit.HistoryEntry;
-import org.hito.audit.Stream;
 import org.hito.creation.dossier.Submission;
 import org.hito.dashboard.TrailNames;
 import org.hito.platform.Ids;
@@ -61,7 +61,7 @@ final class FoundSeals {
     }
 
     /** Answers whether the entry seals something, so that it has to be signed. */
-    boolean find(Stream stream, HistoryEntry entry, boolean told) {
+    boolean find(AuditStream stream, HistoryEntry entry, boolean told) {
         if (told && entry.reference() != null) {
             references.add(entry.reference());
         }
@@ -96,7 +96,7 @@ final class FoundSeals {
                 : Map.of();
     }
 
-    private boolean models(Stream stream, HistoryEntry entry) {
+    private boolean models(AuditStream stream, HistoryEntry entry) {
         sealed(entry)
                 .forEach((version, sha256) -> models.putIfAbsent(
                         String.valueOf(version),
@@ -104,7 +104,7 @@ final class FoundSeals {
         return true;
     }
 
-    private boolean file(Stream stream, HistoryEntry entry) {
+    private boolean file(AuditStream stream, HistoryEntry entry) {
         long found = entry.evidence().entrySet().stream()
                 .filter(it -> scope.files().test(it.getKey()))
                 .filter(it -> files.putIfAbsent(
@@ -121,7 +121,7 @@ final class FoundSeals {
                 .forEach(it -> projects.putIfAbsent(it.toString(), project));
     }
 
-    private void used(Stream stream, HistoryEntry entry) {
+    private void used(AuditStream stream, HistoryEntry entry) {
         if (!files.isEmpty()) {
             TrailNames.ids(String.valueOf(entry.data()))
                     .map(UUID::toString)
@@ -130,7 +130,7 @@ final class FoundSeals {
         }
     }
 
-    private boolean given(Stream stream, HistoryEntry entry) {
+    private boolean given(AuditStream stream, HistoryEntry entry) {
         if (entry.data() != null && entry.data().get("papers") instanceof List<?> papers) {
             for (int i = 0; i < papers.size(); i++) {
                 if (papers.get(i) instanceof Map<?, ?> paper) {
@@ -155,7 +155,7 @@ final class FoundSeals {
     }
 
     private void given(
-            Stream stream,
+            AuditStream stream,
             HistoryEntry entry,
             @Nullable Object name,
             @Nullable String address,
@@ -170,7 +170,7 @@ final class FoundSeals {
                         new Place(stream, entry.seq(), place, sha256)));
     }
 
-    private static boolean seal(Map<String, Place> seals, String of, Stream stream, HistoryEntry entry) {
+    private static boolean seal(Map<String, Place> seals, String of, AuditStream stream, HistoryEntry entry) {
         return seals.putIfAbsent(of, new Place(stream, entry.seq(), "data/" + SHA256, value(entry, SHA256))) == null;
     }
 

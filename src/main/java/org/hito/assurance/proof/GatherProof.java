@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.function.Predicate;
+import org.hito.audit.AuditStream;
 import org.hito.audit.EraseValues;
 import org.hito.audit.HashedEntries;
 import org.hito.audit.HeldRecords;
 import org.hito.audit.HeldValue;
 import org.hito.audit.HistoryEntry;
-import org.hito.audit.Stream;
 import org.hito.audit.TrailedRecords.Kind;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -58,7 +58,7 @@ class GatherProof {
         private final FoundSeals seals;
         private final ChosenEntries chosen = new ChosenEntries();
         private final Map<String, Long> needed = new HashMap<>();
-        private final Map<Stream, Instant> since = new HashMap<>();
+        private final Map<AuditStream, Instant> since = new HashMap<>();
 
         Gathering(Scope scope) {
             this.scope = scope;
@@ -68,16 +68,16 @@ class GatherProof {
         Contents contents() {
             scope.streams().forEach(this::read);
             SortedSet<String> used = models.used(scope, seals);
-            if (!scope.streams().containsKey(Stream.MODELS)) {
+            if (!scope.streams().containsKey(AuditStream.MODELS)) {
                 Predicate<HistoryEntry> sealing = it -> seals.first(it, used);
-                scope = scope.with(Stream.MODELS, sealing);
-                read(Stream.MODELS, sealing);
+                scope = scope.with(AuditStream.MODELS, sealing);
+                read(AuditStream.MODELS, sealing);
             }
             List<HeldValue> held = new ArrayList<>();
             Predicate<Kind> kinds =
                     it -> !it.name().equals(FILE) && scope.kinds().test(it);
             records.each(scope.streams().keySet(), kinds, it -> {
-                Stream stream = new Stream(it.stream());
+                AuditStream stream = new AuditStream(it.stream());
                 if (scope.records().test(it) && (it.seq() == 0 || chosen.has(stream, it.seq()))) {
                     held.add(it);
                 }
@@ -87,16 +87,16 @@ class GatherProof {
             return new Contents(scope, chosen, held, all, needed, since);
         }
 
-        private void read(Stream stream, Predicate<HistoryEntry> told) {
+        private void read(AuditStream stream, Predicate<HistoryEntry> told) {
             entries.each(stream, Long.MAX_VALUE, it -> choose(stream, it.entry(), isTold(stream, it.entry(), told)));
         }
 
         /** Who reads an entry reads what stands in it since some of it was erased. */
-        private boolean isTold(Stream stream, HistoryEntry entry, Predicate<HistoryEntry> told) {
+        private boolean isTold(AuditStream stream, HistoryEntry entry, Predicate<HistoryEntry> told) {
             return EraseValues.erasedIn(entry).map(it -> chosen.has(stream, it)).orElseGet(() -> told.test(entry));
         }
 
-        private void choose(Stream stream, HistoryEntry entry, boolean told) {
+        private void choose(AuditStream stream, HistoryEntry entry, boolean told) {
             since.putIfAbsent(stream, entry.at());
             if (told) {
                 chosen.add(stream, entry.seq());

@@ -1,7 +1,7 @@
 package org.hito.assurance.proof;
 
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param stream the history of its initiative or body, or that of the models
  * @param project in whose work it was attached, or null
  */
-record Home(Stream stream, @Nullable UUID project) {
+record Home(AuditStream stream, @Nullable UUID project) {
 
-    static Home of(Stream stream) {
+    static Home of(AuditStream stream) {
         return new Home(stream, null);
     }
 }

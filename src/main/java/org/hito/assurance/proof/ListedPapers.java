@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.History;
-import org.hito.audit.Stream;
 import org.hito.dashboard.InitiativeHistory;
 import org.hito.dashboard.TrailNames;
 import org.hito.platform.web.Moments;
@@ -65,14 +65,14 @@ class ListedPapers {
     }
 
     List<Group> of(List<Paper> papers, Locale language) {
-        Map<Stream, List<Paper>> byStream = papers.stream()
+        Map<AuditStream, List<Paper>> byStream = papers.stream()
                 .filter(it -> it.isFor(language) && !it.gone())
                 // what is there to be read comes before what is there to be compared
                 .sorted(Comparator.comparing(it -> it.kind().equals("sealed")))
                 .collect(Collectors.groupingBy(it -> it.home().stream(), LinkedHashMap::new, Collectors.toList()));
-        Comparator<Map.Entry<Stream, List<Paper>>> order = Comparator.comparing(it -> place(it.getKey()));
+        Comparator<Map.Entry<AuditStream, List<Paper>>> order = Comparator.comparing(it -> place(it.getKey()));
         Map<String, String> called =
-                names.said(byStream.keySet().stream().map(Stream::name).toList());
+                names.said(byStream.keySet().stream().map(AuditStream::name).toList());
         Comparator<Object> byName = Collator.getInstance(language);
         return byStream.entrySet().stream()
                 .sorted(order.thenComparing(it -> name(called, it.getKey()), byName))
@@ -80,12 +80,12 @@ class ListedPapers {
                 .toList();
     }
 
-    private static String name(Map<String, String> called, Stream stream) {
+    private static String name(Map<String, String> called, AuditStream stream) {
         return called.getOrDefault(stream.name(), stream.name());
     }
 
-    private static int place(Stream stream) {
-        return stream.initiative().isPresent() ? 0 : stream.equals(Stream.MODELS) ? 2 : 1;
+    private static int place(AuditStream stream) {
+        return stream.initiative().isPresent() ? 0 : stream.equals(AuditStream.MODELS) ? 2 : 1;
     }
 
     private Group group(String name, List<Paper> papers, Comparator<Object> byName) {

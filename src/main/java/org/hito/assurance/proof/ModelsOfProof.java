@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.creation.dossier.Submission;
 import org.hito.dashboard.ValueWords;
@@ -20,7 +21,7 @@ import org.springframework.stereotype.Component;
 class ModelsOfProof {
 
     private static final int SHOWN = 12;
-    private static final Home MODELS = Home.of(org.hito.audit.Stream.MODELS);
+    private static final Home MODELS = Home.of(AuditStream.MODELS);
 
     private final DeployedSources sources;
     private final ModelsUsed used;

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.HeldValue;
 import org.hito.council.minutes.CanonicalText;
 import org.hito.council.minutes.Minutes;
@@ -113,7 +114,7 @@ class PapersOfProof {
                 initiatives.get(dossier.initiative()).name(),
                 say("Phase." + dossier.phase()),
                 dossier.round());
-        Home home = Home.of(org.hito.audit.Stream.initiative(dossier.initiative()));
+        Home home = Home.of(AuditStream.initiative(dossier.initiative()));
         Map<String, String> of = Map.of("item", dossier.item().toString());
         return List.of(
                 printed(path, home, name, "es", () -> print(dossier)),
@@ -134,7 +135,7 @@ class PapersOfProof {
 
     private List<Paper> minutes(ToldMinutes minutes, List<HeldValue> records) {
         String path = "minutes/" + minutes.id();
-        Home home = Home.of(org.hito.audit.Stream.body(minutes.body()));
+        Home home = Home.of(AuditStream.body(minutes.body()));
         return Stream.of("es", "en")
                 .flatMap(language -> {
                     Supplier<String> name = () -> {
@@ -176,7 +177,7 @@ class PapersOfProof {
                         && it.field().equals(field)
                         && minutes.id().toString().equals(it.ids().get(MINUTES)))
                 .findFirst()
-                .map(it -> new Place(new org.hito.audit.Stream(it.stream()), it.seq(), it.at()))
+                .map(it -> new Place(new AuditStream(it.stream()), it.seq(), it.at()))
                 .orElse(null);
     }
 
@@ -230,7 +231,7 @@ class PapersOfProof {
                 "files/" + id + (ending.startsWith(".") && ending.length() <= 6 ? ending : ""),
                 "file",
                 document::name,
-                new Home(org.hito.audit.Stream.initiative(document.initiative()), seals.projects.get(id)),
+                new Home(AuditStream.initiative(document.initiative()), seals.projects.get(id)),
                 Map.of("document", id),
                 seals.files.get(id),
                 seals.uses.getOrDefault(id, seals.files.get(id)),

@@ -1,6 +1,6 @@
 package org.hito.assurance.proof;
 
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param at members of the entry, from the outside in: {@code data/sha256}
  * @param sha256 what stands there, where it is known
  */
-record Place(Stream stream, long entry, String at, @Nullable String sha256) {
+record Place(AuditStream stream, long entry, String at, @Nullable String sha256) {
 
-    Place(Stream stream, long entry, String at) {
+    Place(AuditStream stream, long entry, String at) {
         this(stream, entry, at, null);
     }
 }

@@ -21,8 +21,8 @@ import java.util.function.IntConsumer;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.hito.assurance.desk.DecisionSample;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
-import org.hito.audit.Stream;
 import org.hito.council.decision.Decision;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.rule.Outcome;
@@ -105,7 +105,7 @@ public class ProofOfSample {
         zip.add("style.css", Bundled.STYLE.bytes());
         zip.add("check.html", Bundled.PAGE.bytes());
         // its key is the one that signs the list of files
-        for (long number : checkpoints.covering(Map.of(Stream.SYSTEM.name(), 1L))) {
+        for (long number : checkpoints.covering(Map.of(AuditStream.SYSTEM.name(), 1L))) {
             zip.add(
                     "checkpoints/" + checkpoints.numbered(number).hash() + ".json",
                     checkpoints.numbered(number).content().getBytes(UTF_8));

@@ -12,10 +12,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.HashedEntries;
 import org.hito.audit.HistoryEntry;
-import org.hito.audit.Stream;
 import org.hito.council.item.ItemTitles;
 import org.hito.dashboard.DifferenceWords;
 import org.hito.dashboard.InitiativeHistory;
@@ -86,7 +86,7 @@ class ReadablePages {
         return "index" + ending(language);
     }
 
-    static String history(Stream stream, Locale language) {
+    static String history(AuditStream stream, Locale language) {
         return "history/" + stream.name().replace(':', '-') + ending(language);
     }
 
@@ -113,7 +113,7 @@ class ReadablePages {
                                 it,
                                 it.of().seq() == 0
                                         ? null
-                                        : history(new Stream(it.of().stream()), language) + "#"
+                                        : history(new AuditStream(it.of().stream()), language) + "#"
                                                 + it.of().seq()))
                         .toList();
     }
@@ -150,7 +150,7 @@ class ReadablePages {
     }
 
     /** Entry after entry in sentences, some at a time so that the length of a stream does not matter. */
-    void history(Stream stream, Contents contents, Locale language, OutputStream page) {
+    void history(AuditStream stream, Contents contents, Locale language, OutputStream page) {
         InLanguage.of(language, () -> {
             String name = escaped(names.ofStream(stream.name()));
             write(

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.hito.audit.AuditStream;
 import org.hito.audit.HeldValue;
 import org.hito.audit.HistoryEntry;
-import org.hito.audit.Stream;
 import org.hito.audit.TrailedRecords.Kind;
 import org.hito.council.round.Round;
 import org.hito.creation.dossier.Submission;
@@ -27,7 +27,7 @@ import org.hito.creation.dossier.Submission;
 record Scope(
         String name,
         String file,
-        SortedMap<Stream, Predicate<HistoryEntry>> streams,
+        SortedMap<AuditStream, Predicate<HistoryEntry>> streams,
         Predicate<Kind> kinds,
         Predicate<HeldValue> records,
         Predicate<String> files,
@@ -38,8 +38,8 @@ record Scope(
         List<ToldMinutes> minutes) {
 
     /** The same with one history more. */
-    Scope with(Stream stream, Predicate<HistoryEntry> told) {
-        SortedMap<Stream, Predicate<HistoryEntry>> all = new TreeMap<>(streams);
+    Scope with(AuditStream stream, Predicate<HistoryEntry> told) {
+        SortedMap<AuditStream, Predicate<HistoryEntry>> all = new TreeMap<>(streams);
         all.put(stream, told);
         return new Scope(name, file, all, kinds, records, files, rounds, ballots, decisions, dossiers, minutes);
     }

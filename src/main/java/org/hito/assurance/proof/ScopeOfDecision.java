@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.hito.audit.AuditStream;
 import org.hito.audit.HistoryEntry;
-import org.hito.audit.Stream;
 import org.hito.council.item.Item;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesList;
@@ -78,21 +78,21 @@ class ScopeOfDecision {
         Set<String> its = files.of(item, asked);
         Optional<FrozenDossier> submitted = dossiers.ofItem(item.id());
 
-        SortedMap<Stream, Predicate<HistoryEntry>> streams = new TreeMap<>(Comparator.comparing(Stream::name));
+        SortedMap<AuditStream, Predicate<HistoryEntry>> streams = new TreeMap<>(Comparator.comparing(AuditStream::name));
         Predicate<HistoryEntry> about =
                 it -> has(it, "round", ids) || has(it, "item", Set.of(item.id().toString()));
         UUID initiative = item.initiative();
         if (initiative == null) {
-            streams.put(Stream.body(item.body()), about);
+            streams.put(AuditStream.body(item.body()), about);
         } else {
             // whoever reads the sheet of a project reads all that this entry says
             long score = scores.of(item).map(HistoryEntry::seq).orElse(0L);
             streams.put(
-                    Stream.initiative(initiative),
+                    AuditStream.initiative(initiative),
                     about.and(history.whole(initiative)).or(it -> it.seq() == score));
         }
         told.forEach(
-                it -> streams.merge(Stream.body(it.body()), entry -> has(entry, "minutes", toldIds), Predicate::or));
+                it -> streams.merge(AuditStream.body(it.body()), entry -> has(entry, "minutes", toldIds), Predicate::or));
         return new Scope(
                 item.title(),
                 "hito-" + id,

@@ -4,9 +4,9 @@ import java.util.Comparator;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
-import org.hito.audit.Stream;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
@@ -63,9 +63,9 @@ class ScopeOfEverything {
     @Transactional(readOnly = true)
     Scope all() {
         String name = name();
-        SortedMap<Stream, Predicate<HistoryEntry>> streams = new TreeMap<>(Comparator.comparing(Stream::name));
+        SortedMap<AuditStream, Predicate<HistoryEntry>> streams = new TreeMap<>(Comparator.comparing(AuditStream::name));
         PageOf.all(after -> history.streams(after, PageLimit.MAX))
-                .forEach(it -> streams.put(new Stream(it.stream()), entry -> entry.data() != null));
+                .forEach(it -> streams.put(new AuditStream(it.stream()), entry -> entry.data() != null));
         return new Scope(
                 name,
                 FILE,

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.hito.audit.AuditStream;
 import org.hito.audit.HistoryEntry;
-import org.hito.audit.Stream;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.round.Round;
@@ -68,11 +68,11 @@ class ScopeOfInitiative {
         List<Minutes> told = minutes.ofRounds(asked.stream().map(Round::id).toList());
         Set<String> toldIds = told.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
 
-        Stream stream = Stream.initiative(id);
-        SortedMap<Stream, Predicate<HistoryEntry>> streams = new TreeMap<>(Comparator.comparing(Stream::name));
+        AuditStream stream = AuditStream.initiative(id);
+        SortedMap<AuditStream, Predicate<HistoryEntry>> streams = new TreeMap<>(Comparator.comparing(AuditStream::name));
         streams.put(stream, history.whole(id));
         told.forEach(it -> streams.put(
-                Stream.body(it.body()),
+                AuditStream.body(it.body()),
                 entry -> entry.data() != null
                         && toldIds.contains(String.valueOf(entry.data().get("minutes")))));
         return new Scope(

@@ -2,10 +2,10 @@ package org.hito.assurance.proof;
 
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.HistoryQuery;
-import org.hito.audit.Stream;
 import org.hito.council.item.Item;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -28,7 +28,7 @@ class ScoreOfProject {
         if (initiative == null || project == null) {
             return Optional.empty();
         }
-        Stream stream = Stream.initiative(initiative);
+        AuditStream stream = AuditStream.initiative(initiative);
         HistoryQuery scores = new HistoryQuery(stream, null, "project.gate-assessed", null, null, true);
         return history.find(stream, "council.item-submitted", "item", item.id().toString())
                 .flatMap(asked -> PageOf.all(after -> history.page(scores, after, PageLimit.MAX))

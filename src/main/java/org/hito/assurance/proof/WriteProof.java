@@ -10,13 +10,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntConsumer;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.Difference;
 import org.hito.audit.HashedEntries;
 import org.hito.audit.HashedEntries.Hashed;
 import org.hito.audit.HeldValue;
 import org.hito.audit.SeenCheckpoint;
-import org.hito.audit.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -63,7 +63,7 @@ class WriteProof {
         }
         others(contents, signed);
         decisions.write(contents, LANGUAGES, zip);
-        for (Stream stream : contents.scope().streams().keySet()) {
+        for (AuditStream stream : contents.scope().streams().keySet()) {
             long last = Math.max(signed.last(stream), contents.needed().getOrDefault(stream.name(), 0L));
             if (last > 0) {
                 String name = stream.name().replace(':', '-');
@@ -108,7 +108,7 @@ class WriteProof {
         }
     }
 
-    private void entries(Stream stream, long last, Contents contents, OutputStream lines) {
+    private void entries(AuditStream stream, long last, Contents contents, OutputStream lines) {
         transaction.executeWithoutResult(status -> entries.each(
                 stream,
                 last,
@@ -134,7 +134,7 @@ class WriteProof {
     }
 
     private Map<String, @Nullable Object> line(HeldValue value) {
-        return line(value.kind(), value.ids(), new Place(new Stream(value.stream()), value.seq(), value.at()));
+        return line(value.kind(), value.ids(), new Place(new AuditStream(value.stream()), value.seq(), value.at()));
     }
 
     private static Map<String, @Nullable Object> line(Paper paper) {

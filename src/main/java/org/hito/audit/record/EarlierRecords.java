@@ -19,9 +19,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.Stream;
 import org.hito.audit.TrailedRecords;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.past.Past;
@@ -140,8 +140,8 @@ public class EarlierRecords {
     }
 
     private List<Difference> inHistoriesOf(List<Difference> before, LocalDate day) {
-        Set<Stream> histories =
-                before.stream().map(it -> new Stream(it.stream())).collect(Collectors.toSet());
+        Set<AuditStream> histories =
+                before.stream().map(it -> new AuditStream(it.stream())).collect(Collectors.toSet());
         Set<String> kinds = before.stream().map(Difference::kind).collect(Collectors.toSet());
         return as(calendar.endOf(day), () -> records.in(histories, kinds));
     }

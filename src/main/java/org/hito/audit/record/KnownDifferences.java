@@ -3,10 +3,11 @@ package org.hito.audit.record;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.Stream;
 import org.hito.audit.TrailAlarm;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PastMoment;
@@ -45,7 +46,7 @@ public class KnownDifferences {
 
     /** Those of today and of earlier days. */
     public List<Difference> all() {
-        return java.util.stream.Stream.concat(records.last().stream(), earlier.last().stream())
+        return Stream.concat(records.last().stream(), earlier.last().stream())
                 .toList();
     }
 
@@ -54,7 +55,7 @@ public class KnownDifferences {
         Instant past = PastMoment.read();
         return past == null
                 ? records.last()
-                : java.util.stream.Stream.concat(
+                : Stream.concat(
                                 earlier.on(calendar.dayOf(past)).stream(),
                                 records.last().stream().filter(it -> Difference.PROCESS_KINDS.contains(it.kind())))
                         .toList();
@@ -73,7 +74,7 @@ public class KnownDifferences {
     }
 
     /** Whether the stream has an alarm. Its entries then prove nothing, even where the tables agree with them. */
-    public boolean isBroken(Stream stream) {
+    public boolean isBroken(AuditStream stream) {
         return checkpoints.alarms(stream).stream().anyMatch(TrailAlarm::stands);
     }
 

@@ -1,5 +1,6 @@
 package org.hito.audit.record;
 
+import StreamSupport;
 import jakarta.annotation.PreDestroy;
 import java.time.Instant;
 import java.util.HashSet;
@@ -7,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.StreamSupport;
+import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.EntryCheck;
 import org.hito.audit.History.Place;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.Stream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailAlarm;
 import org.hito.audit.TrailEntry;
@@ -190,7 +191,7 @@ public class SearchCheck implements TrailedRecords {
 
     /** Enters, within the transaction that puts it right, what searches did not show as they should. */
     public void tell(List<Place> hidden) {
-        trail.record(TrailEntry.of(Stream.SYSTEM, MENDED)
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, MENDED)
                 .with("count", hidden.size())
                 .with(
                         ENTRIES,
@@ -205,7 +206,7 @@ public class SearchCheck implements TrailedRecords {
                         SELECT e.at, v.data FROM audit_entry e JOIN audit_value v USING (stream, seq)
                         WHERE e.stream = ? AND e.event = ? ORDER BY e.seq DESC
                         """)
-                .params(Stream.SYSTEM.name(), MENDED)
+                .params(AuditStream.SYSTEM.name(), MENDED)
                 .query((row, n) -> mended(row.getTimestamp(1).toInstant(), row.getString(2)))
                 .list()
                 .stream()

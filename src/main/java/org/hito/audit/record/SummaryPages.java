@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
-import org.hito.audit.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -30,7 +30,7 @@ public interface SummaryPages {
      * @param listed ids of those that are compared one by one instead, or null
      */
     record Summary(
-            Set<Stream> histories,
+            Set<AuditStream> histories,
             Set<String> kinds,
             Predicate<Difference> shown,
             boolean compared,
@@ -41,7 +41,7 @@ public interface SummaryPages {
          *
          * @param histories none where the page does not tell them
          */
-        public static Summary listing(Set<Stream> histories, String kind, Supplier<Set<String>> ids) {
+        public static Summary listing(Set<AuditStream> histories, String kind, Supplier<Set<String>> ids) {
             SingletonSupplier<Set<String>> once = SingletonSupplier.of(ids);
             return new Summary(
                     histories,
@@ -51,20 +51,20 @@ public interface SummaryPages {
                     once::obtain);
         }
 
-        public Summary(Set<Stream> histories, Set<String> kinds, Predicate<Difference> shown, boolean compared) {
+        public Summary(Set<AuditStream> histories, Set<String> kinds, Predicate<Difference> shown, boolean compared) {
             this(histories, kinds, shown, compared, null);
         }
 
-        public Summary(Stream history, Set<String> kinds) {
+        public Summary(AuditStream history, Set<String> kinds) {
             this(history, kinds, it -> true);
         }
 
-        public Summary(Stream history, Set<String> kinds, Predicate<Difference> shown) {
+        public Summary(AuditStream history, Set<String> kinds, Predicate<Difference> shown) {
             this(Set.of(history), kinds, shown, true);
         }
 
         boolean tells(Difference it) {
-            return (histories.isEmpty() || histories.contains(new Stream(it.stream())))
+            return (histories.isEmpty() || histories.contains(new AuditStream(it.stream())))
                     && kinds.contains(it.kind())
                     && shown.test(it);
         }

@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.audit.TrailedRecords;
@@ -62,7 +62,7 @@ class TellEarlierFacts implements SmartLifecycle, TrailedRecords {
                 .list();
         if (!told()) {
             facts.stream().flatMap(it -> it.entries().stream()).forEach(trail::record);
-            trail.record(TrailEntry.of(Stream.SYSTEM, TOLD).with(SINCE, since()));
+            trail.record(TrailEntry.of(AuditStream.SYSTEM, TOLD).with(SINCE, since()));
         }
     }
 
@@ -92,7 +92,7 @@ class TellEarlierFacts implements SmartLifecycle, TrailedRecords {
                         List.of(SINCE),
                         Match.LAST,
                         () -> List.of(new Row(
-                                Stream.SYSTEM, Map.of(), Collections.singletonMap(SINCE, since()), "/audit/system"))));
+                                AuditStream.SYSTEM, Map.of(), Collections.singletonMap(SINCE, since()), "/audit/system"))));
     }
 
     @Override

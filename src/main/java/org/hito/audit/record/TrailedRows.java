@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.TrailedRecords.Row;
 import org.hito.audit.TrailedRecords.Rows;
 import org.hito.audit.TrailedRecords.Share;
@@ -138,7 +138,7 @@ public class TrailedRows {
         }
 
         @Override
-        public List<Row> of(Set<Stream> histories) {
+        public List<Row> of(Set<AuditStream> histories) {
             UUID[] initiatives =
                     histories.stream().flatMap(it -> it.initiative().stream()).toArray(UUID[]::new);
             if (initiatives.length < histories.size()) {
@@ -187,7 +187,7 @@ public class TrailedRows {
         }
 
         @Override
-        public @Nullable String page(Stream history, Map<String, String> named) {
+        public @Nullable String page(AuditStream history, Map<String, String> named) {
             return named.containsKey(thing) ? page.of(named.get(thing)) : null;
         }
 
@@ -201,11 +201,11 @@ public class TrailedRows {
         }
     }
 
-    private static Stream stream(Map<String, @Nullable Object> values) {
+    private static AuditStream stream(Map<String, @Nullable Object> values) {
         if (values.get(INITIATIVE) instanceof String initiative) {
-            return Stream.initiative(UUID.fromString(initiative));
+            return AuditStream.initiative(UUID.fromString(initiative));
         }
-        return values.get(BODY) instanceof String body ? Stream.body(UUID.fromString(body)) : Stream.SYSTEM;
+        return values.get(BODY) instanceof String body ? AuditStream.body(UUID.fromString(body)) : AuditStream.SYSTEM;
     }
 
     private Map<String, @Nullable Object> values(ResultSet row) throws SQLException {

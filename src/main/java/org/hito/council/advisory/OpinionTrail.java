@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.item.OwnPapers;
@@ -81,7 +81,7 @@ class OpinionTrail {
     }
 
     private static TrailEntry of(OpinionRequest request, String event) {
-        return TrailEntry.of(Stream.initiative(request.initiative()), event)
+        return TrailEntry.of(AuditStream.initiative(request.initiative()), event)
                 .with("request", request.id().toString())
                 .with(
                         "project",

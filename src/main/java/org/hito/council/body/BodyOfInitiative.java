@@ -1,7 +1,7 @@
 package org.hito.council.body;
 
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.initiative.Initiative;
@@ -48,7 +48,7 @@ class BodyOfInitiative {
             }
             return initiative;
         });
-        TrailEntry named = TrailEntry.of(Stream.initiative(id), "council.body-named")
+        TrailEntry named = TrailEntry.of(AuditStream.initiative(id), "council.body-named")
                 .with("body", body.id().toString())
                 .with("name", body.name())
                 .with("bodyKind", body.kind().name());

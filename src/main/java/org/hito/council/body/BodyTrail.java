@@ -2,7 +2,7 @@ package org.hito.council.body;
 
 import java.time.LocalDate;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.rule.CouncilRule;
@@ -101,6 +101,6 @@ class BodyTrail {
     }
 
     private static TrailEntry of(UUID body, String event) {
-        return TrailEntry.of(Stream.body(body), event).with("body", body.toString());
+        return TrailEntry.of(AuditStream.body(body), event).with("body", body.toString());
     }
 }

@@ -3,7 +3,7 @@ package org.hito.council.condition;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.jspecify.annotations.Nullable;
@@ -114,9 +114,9 @@ class ConditionTrail {
     }
 
     private static TrailEntry of(FollowedCondition condition, String event) {
-        Stream stream = condition.initiative() == null
-                ? Stream.body(condition.body())
-                : Stream.initiative(condition.initiative());
+        AuditStream stream = condition.initiative() == null
+                ? AuditStream.body(condition.body())
+                : AuditStream.initiative(condition.initiative());
         return TrailEntry.of(stream, event)
                 .with("condition", condition.id().toString())
                 .with("round", condition.round().toString())

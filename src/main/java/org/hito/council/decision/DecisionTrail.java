@@ -3,7 +3,7 @@ package org.hito.council.decision;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ class DecisionTrail {
     void due(ReviewDue review) {
         UUID initiative = review.initiative();
         trail.record(TrailEntry.of(
-                        initiative == null ? Stream.body(review.body()) : Stream.initiative(initiative),
+                        initiative == null ? AuditStream.body(review.body()) : AuditStream.initiative(initiative),
                         "council.review-due")
                 .with("round", review.round().toString())
                 .with("title", review.title())
@@ -40,14 +40,14 @@ class DecisionTrail {
     }
 
     void exported(String format, Map<String, String> filter) {
-        trail.record(TrailEntry.of(Stream.SYSTEM, "council.decisions-exported")
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "council.decisions-exported")
                 .with("format", format)
                 .with("filter", filter));
     }
 
     private static TrailEntry of(Decision decision, String event) {
         Decision.About about = decision.initiative();
-        return TrailEntry.of(about == null ? Stream.body(decision.body()) : Stream.initiative(about.id()), event);
+        return TrailEntry.of(about == null ? AuditStream.body(decision.body()) : AuditStream.initiative(about.id()), event);
     }
 
     private static @Nullable String text(@Nullable LocalDate day) {

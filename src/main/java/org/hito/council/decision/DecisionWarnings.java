@@ -6,8 +6,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
-import org.hito.audit.Stream;
 import org.hito.audit.record.KnownDifferences;
 import org.hito.platform.Ids;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -59,8 +59,8 @@ public class DecisionWarnings {
         return ids;
     }
 
-    private static Stream stream(Decision decision) {
+    private static AuditStream stream(Decision decision) {
         Decision.About initiative = decision.initiative();
-        return initiative == null ? Stream.body(decision.body()) : Stream.initiative(initiative.id());
+        return initiative == null ? AuditStream.body(decision.body()) : AuditStream.initiative(initiative.id());
     }
 }

@@ -2,7 +2,7 @@ package org.hito.council.minutes;
 
 import java.time.Instant;
 import java.util.Objects;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.springframework.stereotype.Component;
@@ -36,7 +36,7 @@ class AgreedTrail {
     }
 
     private static TrailEntry of(AgreedTask task, String event) {
-        return TrailEntry.of(Stream.body(task.body()), event)
+        return TrailEntry.of(AuditStream.body(task.body()), event)
                 .with("task", task.id().toString())
                 .with("minutes", task.minutes().toString())
                 .with("point", task.point())

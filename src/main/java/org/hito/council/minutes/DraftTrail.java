@@ -1,7 +1,7 @@
 package org.hito.council.minutes;
 
 import java.time.LocalDate;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.springframework.stereotype.Component;
@@ -26,7 +26,7 @@ class DraftTrail {
     }
 
     private static TrailEntry of(Minutes minutes, String event) {
-        return TrailEntry.of(Stream.body(minutes.body()), event)
+        return TrailEntry.of(AuditStream.body(minutes.body()), event)
                 .with("minutes", minutes.id().toString())
                 .with("number", minutes.number());
     }

@@ -1,10 +1,10 @@
 package org.hito.council.minutes;
 
 import java.util.Arrays;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
-import org.hito.audit.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -23,7 +23,7 @@ class MinutesProofs {
     /** Hash of the entry that holds the digest of the text; null within the transaction that writes it. */
     @Nullable
     String entryHash(Minutes minutes) {
-        Stream stream = Stream.body(minutes.body());
+        AuditStream stream = AuditStream.body(minutes.body());
         return Arrays.stream(RewordMinutes.Change.values())
                 .flatMap(it -> history.find(stream, it.event(), "digest", minutes.digest()).stream())
                 .findFirst()
@@ -35,7 +35,7 @@ class MinutesProofs {
 
     /** A signed checkpoint that names the history in which these minutes are on record, in words that can be compared. */
     String checkpoint(Minutes minutes) {
-        Checkpoints.Checkpoint made = checkpoints.naming(Stream.body(minutes.body()));
+        Checkpoints.Checkpoint made = checkpoints.naming(AuditStream.body(minutes.body()));
         return "%d · %s · %s".formatted(made.number(), made.at(), made.hash());
     }
 }

@@ -1,7 +1,7 @@
 package org.hito.council.minutes;
 
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
@@ -25,7 +25,7 @@ public class MinutesReading {
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void read(UUID minutes) {
         if (people.current().has(Role.AUDITOR)) {
-            trail.record(TrailEntry.of(Stream.SYSTEM, "audit.read").with("path", "/minutes/" + minutes));
+            trail.record(TrailEntry.of(AuditStream.SYSTEM, "audit.read").with("path", "/minutes/" + minutes));
         }
     }
 }

@@ -2,7 +2,7 @@ package org.hito.council.minutes;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.platform.CurrentActor;
@@ -112,7 +112,7 @@ class MinutesTrail {
     }
 
     private static TrailEntry of(Minutes minutes, String event) {
-        return TrailEntry.of(Stream.body(minutes.body()), event)
+        return TrailEntry.of(AuditStream.body(minutes.body()), event)
                 .with("minutes", minutes.id().toString())
                 .with("number", minutes.number());
     }

@@ -2,8 +2,8 @@ package org.hito.council.minutes;
 
 import java.util.Map;
 import java.util.Optional;
+import org.hito.audit.AuditStream;
 import org.hito.audit.History;
-import org.hito.audit.Stream;
 import org.hito.platform.Sha256;
 import org.springframework.stereotype.Component;
 
@@ -24,7 +24,7 @@ class SignedPapers {
     /** Where nothing is entered nothing is known to have changed. */
     boolean intact(Minutes minutes, String language, byte[] paper) {
         return history.find(
-                        Stream.body(minutes.body()),
+                        AuditStream.body(minutes.body()),
                         MinutesTrail.CLOSED,
                         MINUTES,
                         minutes.id().toString())

@@ -3,10 +3,10 @@ package org.hito.council.minutes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.HistoryQuery;
-import org.hito.audit.Stream;
 import org.hito.council.item.Item;
 import org.hito.council.minutes.SessionSources.Step;
 import org.hito.council.round.Round;
@@ -43,7 +43,7 @@ class StepsOfRound {
 
     List<Step> of(Round round) {
         Item item = round.item();
-        Stream stream = item.initiative() == null ? Stream.body(item.body()) : Stream.initiative(item.initiative());
+        AuditStream stream = item.initiative() == null ? AuditStream.body(item.body()) : AuditStream.initiative(item.initiative());
         HistoryQuery query = new HistoryQuery(stream, null, "council.", round.openedAt(), null, false);
         return PageOf.all(after -> history.page(query, after, PageLimit.MAX))
                 .flatMap(it -> step(it, round).stream())

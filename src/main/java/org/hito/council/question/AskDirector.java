@@ -1,7 +1,7 @@
 package org.hito.council.question;
 
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.item.Item;
@@ -62,7 +62,7 @@ public class AskDirector implements RoundAct {
 
     static TrailEntry entry(Item item, String event, MemberQuestion question) {
         UUID initiative = item.initiative();
-        return TrailEntry.of(initiative == null ? Stream.body(item.body()) : Stream.initiative(initiative), event)
+        return TrailEntry.of(initiative == null ? AuditStream.body(item.body()) : AuditStream.initiative(initiative), event)
                 .with("item", item.id().toString())
                 .with("title", item.title())
                 .with("question", question.id().toString());

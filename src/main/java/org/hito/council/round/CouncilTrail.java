@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.item.Item;
@@ -402,7 +402,7 @@ public class CouncilTrail {
 
     private static TrailEntry of(Item item, String event) {
         UUID initiative = item.initiative();
-        return TrailEntry.of(initiative == null ? Stream.body(item.body()) : Stream.initiative(initiative), event);
+        return TrailEntry.of(initiative == null ? AuditStream.body(item.body()) : AuditStream.initiative(initiative), event);
     }
 
     private static Map<String, @Nullable Object> seat(RollSeat seat) {

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.session.UsualAgendas.UsualAgenda;
@@ -76,7 +76,7 @@ public class NamedAgendas {
     }
 
     private void record(String event, UUID body, String name) {
-        trail.record(TrailEntry.of(Stream.body(body), event)
+        trail.record(TrailEntry.of(AuditStream.body(body), event)
                 .with("body", body.toString())
                 .with("name", name));
     }

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.item.Item;
@@ -106,7 +106,7 @@ public class ProposeForAgenda {
             throw StateMoved.slip("problem.item-proposed");
         }
         trail.record(
-                TrailEntry.of(Stream.initiative(Objects.requireNonNull(item.initiative())), "council.item-proposed")
+                TrailEntry.of(AuditStream.initiative(Objects.requireNonNull(item.initiative())), "council.item-proposed")
                         .with("item", id.toString())
                         .with("body", item.body().toString())
                         .with("title", item.title()));

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.body.Seat;
@@ -163,7 +163,7 @@ class SessionTrail {
     }
 
     private static TrailEntry of(Session session, String event) {
-        return TrailEntry.of(Stream.body(session.body()), event)
+        return TrailEntry.of(AuditStream.body(session.body()), event)
                 .with("session", session.id().toString())
                 .with("body", session.body().toString())
                 .with("planned", session.planned().toString());

@@ -2,7 +2,7 @@ package org.hito.council.session;
 
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -48,7 +48,7 @@ public class UsualAgendas {
                         """)
                 .params(body, json.writeValueAsString(agenda.points()), agenda.anyOther())
                 .update();
-        trail.record(TrailEntry.of(Stream.body(body), "council.usual-agenda-kept")
+        trail.record(TrailEntry.of(AuditStream.body(body), "council.usual-agenda-kept")
                 .with("body", body.toString())
                 .with("points", agenda.points().size()));
     }

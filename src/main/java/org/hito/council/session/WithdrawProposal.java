@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.item.Item;
@@ -49,7 +49,7 @@ public class WithdrawProposal {
         leave(proposed.get(id)).orRefuse();
         proposals.taken(List.of(id));
         trail.record(TrailEntry.of(
-                        Stream.initiative(Objects.requireNonNull(item.initiative())), "council.proposal-withdrawn")
+                        AuditStream.initiative(Objects.requireNonNull(item.initiative())), "council.proposal-withdrawn")
                 .with("item", id.toString())
                 .with("body", item.body().toString())
                 .with("title", item.title()));

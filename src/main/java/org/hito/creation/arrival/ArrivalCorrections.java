@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.initiative.Phase;
@@ -49,7 +49,7 @@ class ArrivalCorrections {
             changed = true;
         }
         if (launched != null && form.launchedOn() != null && !form.launchedOn().equals(launched)) {
-            trail.record(TrailEntry.of(Stream.initiative(id), "initiative.earlier-launch-corrected")
+            trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.earlier-launch-corrected")
                     .with("was", launched.toString())
                     .with("launchedOn", form.launchedOn().toString())
                     .with("grounds", form.grounds()));
@@ -68,7 +68,7 @@ class ArrivalCorrections {
     }
 
     private static TrailEntry entry(UUID id, String event, PassedMilestone it) {
-        return TrailEntry.of(Stream.initiative(id), event)
+        return TrailEntry.of(AuditStream.initiative(id), event)
                 .with("milestone", it.phase().milestone());
     }
 }

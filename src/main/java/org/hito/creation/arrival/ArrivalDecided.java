@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.item.ItemKind;
@@ -63,7 +63,7 @@ class ArrivalDecided {
         arrivals.settled(arrival.initiative(), now);
         UUID id = arrival.initiative();
         String event = "initiative.arrival-" + now.name().toLowerCase(Locale.ROOT);
-        trail.record(TrailEntry.of(Stream.initiative(id), event));
+        trail.record(TrailEntry.of(AuditStream.initiative(id), event));
         notices.put(
                 List.of(Notices.key(TeamRole.DIRECTOR.modelName(), id)),
                 event,

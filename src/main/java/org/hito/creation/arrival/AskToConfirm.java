@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.item.ComposedLines;
@@ -122,7 +122,7 @@ public class AskToConfirm implements ComposedTitles {
                 initiative.directing(),
                 arrival.item()));
         arrivals.asked(id, item);
-        TrailEntry asked = TrailEntry.of(Stream.initiative(id), "initiative.confirmation-asked")
+        TrailEntry asked = TrailEntry.of(AuditStream.initiative(id), "initiative.confirmation-asked")
                 .with("item", item.toString());
         trail.record(InitiativeBodies.told(asked, initiative));
     }

@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.creation.phase.LifecycleTurn;
@@ -68,7 +68,7 @@ class BringIn {
                         director)
                 .id();
         arrivals.add(id, phase, director, clock.instant());
-        trail.record(TrailEntry.of(Stream.initiative(id), "initiative.brought-in")
+        trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.brought-in")
                 .with("standing", form.phase().name())
                 .with(
                         "launchedOn",

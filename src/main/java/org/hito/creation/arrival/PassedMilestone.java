@@ -3,7 +3,7 @@ package org.hito.creation.arrival;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.TrailEntry;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ public record PassedMilestone(
 
     /** As it stands on record of the initiative that came with it. */
     TrailEntry entry(UUID initiative) {
-        return TrailEntry.of(Stream.initiative(initiative), "initiative.milestone-brought-in")
+        return TrailEntry.of(AuditStream.initiative(initiative), "initiative.milestone-brought-in")
                 .with("milestone", phase.milestone())
                 .with("phase", phase.name())
                 .with("decided", day.toString())

@@ -5,7 +5,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.round.RoundsOfInitiative;
@@ -86,7 +86,7 @@ class PlaceAnew {
         Standing now = form.phase();
         Phase phase = now.phase();
         arrivals.stood(id, phase);
-        trail.record(TrailEntry.of(Stream.initiative(id), "initiative.standing-corrected")
+        trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.standing-corrected")
                 .with("standingBefore", Standing.of(before.phase()).name())
                 .with("standing", now.name())
                 .with(

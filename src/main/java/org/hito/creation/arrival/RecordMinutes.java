@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.form.FormOption;
@@ -108,7 +108,7 @@ public class RecordMinutes extends StartForms.About<PassedMilestone> {
                 form.minutes().strip(),
                 List.copyOf(files));
         arrivals.tell(id, after);
-        trail.record(TrailEntry.of(Stream.initiative(id), "initiative.earlier-minutes")
+        trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.earlier-minutes")
                 .with("milestone", after.phase().milestone())
                 .with("decidedBy", after.decidedBy())
                 .with("minutes", after.minutes())

@@ -2,7 +2,7 @@ package org.hito.creation.check;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.rule.Reason;
@@ -40,7 +40,7 @@ public class PhaseChecks {
                 .params(initiative, phase.name(), round, check.kind().name(), finding)
                 .update();
         trail.record(TrailEntry.of(
-                        Stream.initiative(initiative),
+                        AuditStream.initiative(initiative),
                         check.met() ? "initiative.check-met" : "initiative.check-not-met")
                 .with("check", check.kind().name())
                 .with("phase", phase.name())

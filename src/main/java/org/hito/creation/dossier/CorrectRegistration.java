@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.creation.phase.Registrations;
@@ -129,7 +129,7 @@ class CorrectRegistration {
         });
         Instant now = clock.instant();
         registrations.correct(id, after, currentActor.person(), now);
-        trail.record(TrailEntry.of(Stream.initiative(id), "initiative.registration-corrected")
+        trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.registration-corrected")
                 .with("form", Registrations.FORM)
                 .with("grounds", grounds)
                 .with("data", changes)

@@ -2,8 +2,8 @@ package org.hito.creation.dossier;
 
 import java.util.Set;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
 import org.hito.audit.History;
-import org.hito.audit.Stream;
 import org.hito.document.SealedFiles;
 import org.hito.platform.Sha256;
 import org.springframework.stereotype.Component;
@@ -34,7 +34,7 @@ public class DossierSeal {
         return changed.isEmpty()
                 && sha256.equals(dossier.sha256())
                 && history.find(
-                                Stream.initiative(dossier.initiative()),
+                                AuditStream.initiative(dossier.initiative()),
                                 "initiative.milestone-submitted",
                                 "item",
                                 dossier.item().toString())

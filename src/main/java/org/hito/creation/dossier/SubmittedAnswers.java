@@ -4,8 +4,8 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
-import org.hito.audit.Stream;
 import org.hito.audit.record.PagePath;
 import org.hito.audit.record.SummaryPages;
 import org.hito.creation.phase.PhaseModels;
@@ -40,7 +40,7 @@ class SubmittedAnswers implements SummaryPages {
                         .query(Voted.class)
                         .optional())
                 .map(it -> new Summary(
-                        Stream.initiative(it.initiative), Set.of("answer", DOSSIER), differs -> of(it, differs)));
+                        AuditStream.initiative(it.initiative), Set.of("answer", DOSSIER), differs -> of(it, differs)));
     }
 
     /** Steps are looked up once something differs. */

@@ -3,7 +3,7 @@ package org.hito.creation.milestone;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.creation.phase.Remarks;
@@ -34,7 +34,7 @@ public class AnswerRemarks {
         Initiative initiative = initiatives.get(id);
         int round = initiative.milestone(phase).round() + 1;
         remarks.reopen(id, phase, round, List.copyOf(new LinkedHashSet<>(reopen)));
-        trail.record(TrailEntry.of(Stream.initiative(id), "initiative.remarks-answered")
+        trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.remarks-answered")
                 .with("milestone", phase.milestone())
                 .with("round", round)
                 .with("steps", reopen));

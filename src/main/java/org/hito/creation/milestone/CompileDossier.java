@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.item.ItemKind;
@@ -106,7 +106,7 @@ public class CompileDossier {
         delay.submitted(id, phase);
         Instant now = clock.instant();
         frozen.freeze(new FrozenDossier(UUID.randomUUID(), id, phase, round, item, canonical, sha256, now));
-        trail.record(TrailEntry.of(Stream.initiative(id), "initiative.milestone-submitted")
+        trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.milestone-submitted")
                 .with("milestone", phase.milestone())
                 .with("phase", phase.name())
                 .with("round", round)

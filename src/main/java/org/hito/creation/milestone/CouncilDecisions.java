@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.round.Remark;
@@ -85,7 +85,7 @@ public class CouncilDecisions {
         if (outcome == MilestoneStatus.RETURNED) {
             remarks.keep(initiative, phase, round, numbered(event.remarks()));
         }
-        trail.record(TrailEntry.of(Stream.initiative(initiative), "initiative.milestone-decided")
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "initiative.milestone-decided")
                 .with("milestone", phase.milestone())
                 .with("round", round)
                 .with("outcome", outcome.name())

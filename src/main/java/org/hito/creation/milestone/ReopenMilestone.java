@@ -3,7 +3,7 @@ package org.hito.creation.milestone;
 import java.time.Clock;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.condition.ConditionLapsed;
@@ -63,7 +63,7 @@ public class ReopenMilestone {
             reopenings.add(
                     new Reopening(event.condition(), initiative, phase, event.text(), event.due(), null),
                     clock.instant());
-            trail.record(TrailEntry.of(Stream.initiative(initiative), "initiative.milestone-reopened")
+            trail.record(TrailEntry.of(AuditStream.initiative(initiative), "initiative.milestone-reopened")
                     .with("milestone", phase.milestone())
                     .with("condition", event.condition().toString())
                     .with("text", event.text()));

@@ -2,7 +2,7 @@ package org.hito.creation.phase;
 
 import java.time.Instant;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.initiative.Initiative;
@@ -40,7 +40,7 @@ public class BeginOperation {
         });
         Milestone last = operating.milestone(Phase.IMPLEMENTATION);
         Instant decided = last.broughtIn() ? last.decided() : null;
-        trail.record(TrailEntry.of(Stream.initiative(initiative), "initiative.operating")
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "initiative.operating")
                 .with("name", operating.name())
                 .with("since", decided == null ? null : calendar.dayOf(decided).toString()));
         events.publishEvent(new InitiativeOperating(initiative));

@@ -1,7 +1,7 @@
 package org.hito.creation.phase;
 
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.initiative.Initiatives;
@@ -26,7 +26,7 @@ public class EnterPhase {
     @Transactional(propagation = Propagation.MANDATORY)
     public int execute(UUID initiative, Phase phase) {
         int round = initiatives.change(initiative, it -> it.enter(phase));
-        trail.record(TrailEntry.of(Stream.initiative(initiative), "initiative.phase-entered")
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "initiative.phase-entered")
                 .with("phase", phase.name())
                 .with("round", round));
         return round;

@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.initiative.InitiativeHeld;
@@ -37,7 +37,7 @@ public class HoldInitiative {
         });
         Instant now = clock.instant();
         holds.begin(initiative, now);
-        trail.record(TrailEntry.of(Stream.initiative(initiative), "initiative.held")
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "initiative.held")
                 .with("grounds", grounds)
                 .with("until", until == null ? null : until.toString())
                 .with("heldAt", now.toString()));

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.initiative.Initiative;
@@ -53,7 +53,7 @@ public class NotifyDelay {
                 EVENT,
                 Map.of("name", initiative.name(), "milestone", phase.milestone(), "planned", planned.toString()),
                 id);
-        trail.record(TrailEntry.of(Stream.initiative(id), EVENT)
+        trail.record(TrailEntry.of(AuditStream.initiative(id), EVENT)
                 .with("milestone", phase.milestone())
                 .with("planned", planned.toString()));
     }

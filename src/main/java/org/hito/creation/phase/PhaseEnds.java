@@ -2,7 +2,7 @@ package org.hito.creation.phase;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.initiative.InitiativeClosed;
@@ -30,12 +30,12 @@ public class PhaseEnds {
 
     public void left(UUID initiative, Phase phase) {
         notices.withdraw(NotifyDelay.EVENT, initiative, Map.of("milestone", phase.milestone()));
-        trail.record(TrailEntry.of(Stream.initiative(initiative), "initiative.phase-left")
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "initiative.phase-left")
                 .with("phase", phase.name()));
     }
 
     public void closed(UUID initiative) {
-        trail.record(TrailEntry.of(Stream.initiative(initiative), "initiative.closed")
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "initiative.closed")
                 .with("closedAt", String.valueOf(initiatives.get(initiative).closedAt())));
         events.publishEvent(new InitiativeClosed(initiative));
     }

@@ -2,7 +2,7 @@ package org.hito.creation.phase;
 
 import java.time.LocalDate;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.initiative.Initiatives;
@@ -28,7 +28,7 @@ public class RecordLaunch {
             it.launched(day);
             return it;
         });
-        trail.record(TrailEntry.of(Stream.initiative(initiative), "initiative.launched")
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "initiative.launched")
                 .with("date", day.toString())
                 .with("place", place));
     }

@@ -6,7 +6,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.form.FieldError;
@@ -87,7 +87,7 @@ public class ReplanMilestone {
         access.as(id, TeamRole.DIRECTOR);
         for (Move move : initiatives.change(id, it -> move(it, wanted))) {
             follow(id, move);
-            trail.record(TrailEntry.of(Stream.initiative(id), "initiative.replanned")
+            trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.replanned")
                     .with("milestone", move.phase().milestone())
                     .changed("planned", move.from().toString(), move.to().toString())
                     .with("date", move.to().toString())
@@ -106,7 +106,7 @@ public class ReplanMilestone {
         });
         for (Move move : moves) {
             follow(id, move);
-            trail.record(TrailEntry.of(Stream.initiative(id), "initiative.given-time-back")
+            trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.given-time-back")
                     .with("milestone", move.phase().milestone())
                     .changed("planned", move.from().toString(), move.to().toString())
                     .with("date", move.to().toString()));

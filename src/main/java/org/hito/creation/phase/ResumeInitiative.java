@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.initiative.HoldOver;
@@ -82,7 +82,7 @@ public class ResumeInitiative {
         Instant now = clock.instant();
         Instant since = holds.end(initiative, now).orElse(now);
         Duration heldFor = Duration.between(since, now);
-        trail.record(TrailEntry.of(Stream.initiative(initiative), "initiative.resumed")
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "initiative.resumed")
                 .with("grounds", grounds)
                 .with("heldForDays", heldFor.toDays())
                 .with("resumedAt", now.toString()));

@@ -3,7 +3,7 @@ package org.hito.creation.phase;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.initiative.InitiativeWithdrawn;
@@ -37,7 +37,7 @@ public class WithdrawInitiative {
             return phase;
         });
         holds.end(initiative, clock.instant());
-        trail.record(TrailEntry.of(Stream.initiative(initiative), "initiative.withdrawn")
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "initiative.withdrawn")
                 .with("grounds", grounds));
         running.ifPresent(it -> ends.left(initiative, it));
         ends.closed(initiative);

@@ -2,7 +2,7 @@ package org.hito.creation.registration;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.creation.phase.PhaseModels;
@@ -41,7 +41,7 @@ public class RegisterInitiative {
     public Initiative execute(Registration registration, UUID director, DeployedForm form, ObjectNode data) {
         Initiative initiative = initiatives.register(registration, director);
         registrations.keep(initiative.id(), form, data);
-        trail.record(TrailEntry.of(Stream.initiative(initiative.id()), "initiative.described")
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative.id()), "initiative.described")
                 .with("data", data)
                 .reference(form.reference()));
         String key = initiative.id().toString();

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.record.KnownDifferences;
 import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionRegister;
@@ -90,12 +90,12 @@ public class GatherReport {
                                             ? done.getOrDefault(id, PageOf.empty())
                                             : lately.page(new LatelyDone.Asked(id, null, from, to), after)),
                                     most),
-                            isChanged(Stream.initiative(id)));
+                            isChanged(AuditStream.initiative(id)));
                 })
                 .toList();
     }
 
-    private boolean isChanged(Stream history) {
+    private boolean isChanged(AuditStream history) {
         return differences.isBroken(history) || differences.current().stream().anyMatch(it -> it.concerns(history));
     }
 }

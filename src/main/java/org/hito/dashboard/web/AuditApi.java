@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.util.Objects;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.dashboard.TrailDesk;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
@@ -50,7 +50,7 @@ class AuditApi {
             @RequestParam(required = false) @Nullable Integer limit) {
         return desk.entries(
                         new TrailDesk.Filter(
-                                new Stream(stream),
+                                new AuditStream(stream),
                                 kind,
                                 person,
                                 begin(from),
@@ -79,7 +79,7 @@ class AuditApi {
     @GetMapping("/streams/{stream}/entries/{seq}")
     @Operation(operationId = "auditEntry", summary = "One entry of a stream")
     EntryJson entry(@PathVariable String stream, @PathVariable String seq) {
-        return EntryJson.of(desk.entry(new Stream(stream), seq), calendar);
+        return EntryJson.of(desk.entry(new AuditStream(stream), seq), calendar);
     }
 
     private @Nullable Instant begin(@Nullable LocalDate day) {

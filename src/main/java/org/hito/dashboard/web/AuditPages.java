@@ -2,9 +2,9 @@ package org.hito.dashboard.web;
 
 import java.time.LocalDate;
 import java.util.Objects;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.History;
-import org.hito.audit.Stream;
 import org.hito.council.body.Body;
 import org.hito.dashboard.TrailDesk;
 import org.hito.dashboard.TrailNames;
@@ -84,7 +84,7 @@ class AuditPages {
             @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
             @RequestParam(required = false) @Nullable String after,
             Model model) {
-        return entries(Stream.SYSTEM, kind, person, from, after, model);
+        return entries(AuditStream.SYSTEM, kind, person, from, after, model);
     }
 
     /** Entries of a body, newest first: its seats, its rule, and what it decides about no initiative. */
@@ -98,11 +98,11 @@ class AuditPages {
             Model model) {
         Body body = desk.body(Ids.of(id, "problem.body-not-found"));
         model.addAttribute("body", body);
-        return entries(Stream.body(body.id()), kind, person, from, after, model);
+        return entries(AuditStream.body(body.id()), kind, person, from, after, model);
     }
 
     private String entries(
-            Stream stream,
+            AuditStream stream,
             @Nullable String kind,
             @Nullable String person,
             @Nullable LocalDate from,
@@ -128,8 +128,8 @@ class AuditPages {
     @GetMapping("/streams/{stream}/{seq}")
     String entry(@PathVariable String stream, @PathVariable String seq, Model model) {
         model.addAttribute("stream", names.ofStream(stream));
-        model.addAttribute("alarms", checkpoints.alarms(new Stream(stream)));
-        return pages.show(desk.entry(new Stream(stream), seq), "/audit/streams/" + stream, true, model);
+        model.addAttribute("alarms", checkpoints.alarms(new AuditStream(stream)));
+        return pages.show(desk.entry(new AuditStream(stream), seq), "/audit/streams/" + stream, true, model);
     }
 
     private static @Nullable String path(String stream) {
@@ -139,10 +139,10 @@ class AuditPages {
         if (stream.startsWith(BODY)) {
             return "/audit/bodies/" + stream.substring(BODY.length());
         }
-        if (stream.equals(Stream.MODELS.name())) {
+        if (stream.equals(AuditStream.MODELS.name())) {
             return "/audit/search?kind=model";
         }
-        return stream.equals(Stream.SYSTEM.name()) ? "/audit/system" : null;
+        return stream.equals(AuditStream.SYSTEM.name()) ? "/audit/system" : null;
     }
 
     /** Where an entry of any stream is read. */

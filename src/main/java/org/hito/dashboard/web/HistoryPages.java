@@ -1,8 +1,8 @@
 package org.hito.dashboard.web;
 
 import java.util.List;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
-import org.hito.audit.Stream;
 import org.hito.audit.TrailAlarm;
 import org.hito.dashboard.InitiativeHistory;
 import org.hito.dashboard.InitiativeHistory.Filter;
@@ -83,6 +83,6 @@ class HistoryPages {
 
     /** Whoever reads what was changed outside Hito is told so on the same page. */
     private List<TrailAlarm> alarms(InitiativeFrame frame) {
-        return checkpoints.alarms(Stream.initiative(frame.id()));
+        return checkpoints.alarms(AuditStream.initiative(frame.id()));
     }
 }

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.HistorySearch;
 import org.hito.audit.HistorySearch.Sought;
-import org.hito.audit.Stream;
 import org.hito.dashboard.InitiativeHistory;
 import org.hito.dashboard.InitiativeHistory.Told;
 import org.hito.dashboard.TrailNames;
@@ -72,7 +72,7 @@ public class ToldEntries {
             return null;
         }
         int slash = place.lastIndexOf('/');
-        Stream stream = new Stream(place.substring(0, slash));
+        AuditStream stream = new AuditStream(place.substring(0, slash));
         HistoryEntry entry = entries.entry(stream, Long.parseLong(place.substring(slash + 1)))
                 .orElse(null);
         if (entry == null) {

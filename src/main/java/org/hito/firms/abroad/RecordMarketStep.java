@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.firms.need.Need;
@@ -167,7 +168,7 @@ public class RecordMarketStep implements StartForm {
                 currentActor.person(),
                 clock.instant());
         table.add(made);
-        trail.record(TrailEntry.of(org.hito.audit.Stream.initiative(initiative), "business.market-step")
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "business.market-step")
                 .with("firm", made.firm().name())
                 .with("organisation", firm.toString())
                 .with("country", made.market())

@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.firms.need.Need;
@@ -178,7 +179,7 @@ public class NameAnchor extends StartForms.About<AnchorFirm> {
                 clock.instant());
         table.add(now);
         register.contributors(now.initiative(), List.of(anchor(now.firm().name())));
-        trail.record(TrailEntry.of(org.hito.audit.Stream.initiative(now.initiative()), event(before, now))
+        trail.record(TrailEntry.of(AuditStream.initiative(now.initiative()), event(before, now))
                 .with("anchor", now.id().toString())
                 .with("firm", now.firm().name())
                 .with(

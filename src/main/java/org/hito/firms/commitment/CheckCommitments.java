@@ -5,7 +5,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.firms.commitment.FollowedCommitment.Result;
@@ -159,7 +159,7 @@ public class CheckCommitments extends StartForms.About<FollowedCommitment> {
                         currentActor.person(),
                         clock.instant()));
         TrailEntry entry = TrailEntry.of(
-                        Stream.initiative(it.initiative()),
+                        AuditStream.initiative(it.initiative()),
                         switch (told.kept()) {
                             case YES -> "business.commitment-kept";
                             case PARTLY -> "business.commitment-partly-kept";

@@ -2,7 +2,7 @@ package org.hito.firms.deal;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.firms.encounter.Encounter;
@@ -71,7 +71,7 @@ class DealTrail {
     }
 
     private static TrailEntry about(Encounter encounter, String event, String firm) {
-        return TrailEntry.of(Stream.initiative(encounter.initiative()), event)
+        return TrailEntry.of(AuditStream.initiative(encounter.initiative()), event)
                 .with("encounter", encounter.id().toString())
                 .with("name", encounter.name())
                 .with("firm", firm);

@@ -2,7 +2,7 @@ package org.hito.firms.encounter;
 
 import java.util.List;
 import java.util.Map;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.firms.encounter.EncounterChange.ChangedAnswer;
@@ -92,7 +92,7 @@ class EncounterTrail {
     }
 
     private static TrailEntry about(Encounter it, String event) {
-        return TrailEntry.of(Stream.initiative(it.initiative()), event)
+        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
                 .with("encounter", it.id().toString())
                 .with("name", it.name());
     }

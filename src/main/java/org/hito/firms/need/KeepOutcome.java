@@ -3,7 +3,7 @@ package org.hito.firms.need;
 import java.math.BigDecimal;
 import java.time.Clock;
 import java.util.Objects;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.platform.CurrentActor;
@@ -36,7 +36,7 @@ public class KeepOutcome {
         if (!table.outcome(answer.id(), outcome, currentActor.get().person())) {
             throw StateMoved.slip("problem.outcome-told");
         }
-        trail.record(TrailEntry.of(Stream.initiative(need.initiative()), "business.outcome-told")
+        trail.record(TrailEntry.of(AuditStream.initiative(need.initiative()), "business.outcome-told")
                 .with("need", need.id().toString())
                 .with("firm", need.firm() == null ? null : need.firm().name())
                 .with("what", need.what())

@@ -1,6 +1,6 @@
 package org.hito.firms.need;
 
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.springframework.stereotype.Component;
@@ -38,7 +38,7 @@ class NeedTrail {
     }
 
     private static TrailEntry about(Need it, String event) {
-        return TrailEntry.of(Stream.initiative(it.initiative()), event)
+        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
                 .with("need", it.id().toString())
                 .with("firm", it.firm() == null ? null : it.firm().name())
                 .with("what", it.what());

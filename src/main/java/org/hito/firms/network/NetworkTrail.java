@@ -2,7 +2,7 @@ package org.hito.firms.network;
 
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.firms.need.Need;
@@ -60,7 +60,7 @@ class NetworkTrail {
     }
 
     private static TrailEntry about(FirmNetwork it, String event) {
-        return TrailEntry.of(Stream.initiative(it.initiative()), event)
+        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
                 .with("network", it.id().toString())
                 .with("name", it.name());
     }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.firms.need.Need;
@@ -202,7 +202,7 @@ public class AskFirm {
     }
 
     private void record(String event, FirmQuestion asked) {
-        trail.record(TrailEntry.of(Stream.initiative(asked.initiative()), event)
+        trail.record(TrailEntry.of(AuditStream.initiative(asked.initiative()), event)
                 .with("question", asked.id().toString())
                 .with("firm", asked.firm().name())
                 .with("about", asked.about().name()));

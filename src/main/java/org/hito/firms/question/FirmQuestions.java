@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.initiative.InitiativeAccess;
@@ -75,7 +75,7 @@ public class FirmQuestions {
         }
         table.withdraw(id);
         calls.stop(it);
-        trail.record(TrailEntry.of(Stream.initiative(initiative), "business.question-withdrawn")
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "business.question-withdrawn")
                 .with("question", id.toString())
                 .with("firm", it.firm().name()));
     }

@@ -3,7 +3,7 @@ package org.hito.firms.service;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Map;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.springframework.stereotype.Component;
@@ -89,7 +89,7 @@ class ServiceTrail {
     }
 
     private static TrailEntry entry(String event, Charge it) {
-        return TrailEntry.of(Stream.initiative(it.initiative()), event)
+        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
                 .with("delivery", it.id().toString())
                 .with("organisation", it.organisation().toString())
                 .with("firm", it.firm())
@@ -108,7 +108,7 @@ class ServiceTrail {
 
     void decided(ServiceOverride it, ServiceOverride.Status status) {
         trail.record(TrailEntry.of(
-                        Stream.initiative(it.initiative()),
+                        AuditStream.initiative(it.initiative()),
                         status == ServiceOverride.Status.GRANTED
                                 ? "actor.service-override-granted"
                                 : "actor.service-override-refused")
@@ -118,7 +118,7 @@ class ServiceTrail {
     }
 
     private static TrailEntry entry(String event, ClusterService it) {
-        return TrailEntry.of(Stream.initiative(it.initiative()), event)
+        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
                 .with("id", it.id().toString())
                 .with("service", it.name());
     }

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.HistoryQuery;
-import org.hito.audit.Stream;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
@@ -64,7 +64,7 @@ public class Community {
     public List<SettingDecided> changes() {
         reader();
         List<HistoryEntry> entries = history.page(
-                        new HistoryQuery(Stream.SYSTEM, null, DecideSettings.CHANGED, null, null, true), null, CHANGES)
+                        new HistoryQuery(AuditStream.SYSTEM, null, DecideSettings.CHANGED, null, null, true), null, CHANGES)
                 .items();
         Map<UUID, PersonView> who = people.all(entries.stream()
                 .map(HistoryEntry::actor)

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
@@ -96,7 +96,7 @@ public class DecideSettings {
         String before = settings.value(setting);
         if (!before.equals(value)) {
             table.put(setting.name(), new SettingTable.Decided(value, by, clock.instant()));
-            trail.record(TrailEntry.of(Stream.SYSTEM, CHANGED)
+            trail.record(TrailEntry.of(AuditStream.SYSTEM, CHANGED)
                     .with("communitySetting", setting.name())
                     .changed("settingValue", before, value));
             events.publishEvent(new SettingChanged(setting.name()));

@@ -3,7 +3,7 @@ package org.hito.identity.passkey;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.PasskeyRule;
@@ -175,7 +175,7 @@ public class Passkeys implements SecondFactor {
     }
 
     private static TrailEntry entry(String event, PersonView person) {
-        return TrailEntry.of(Stream.SYSTEM, event)
+        return TrailEntry.of(AuditStream.SYSTEM, event)
                 .with("person", person.id().toString())
                 .with("name", person.displayName());
     }

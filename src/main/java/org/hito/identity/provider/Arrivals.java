@@ -3,7 +3,7 @@ package org.hito.identity.provider;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
@@ -100,7 +100,7 @@ public class Arrivals {
 
     private UUID open(ProvenAccount account) {
         PersonView person = byRule.open(account.username(), account.displayName(), account.email());
-        trail.record(TrailEntry.of(Stream.SYSTEM, "identity.person-came")
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "identity.person-came")
                 .with("person", person.id().toString())
                 .with("name", person.displayName())
                 .with("username", person.username())
@@ -136,7 +136,7 @@ public class Arrivals {
     }
 
     private boolean record(String event, UUID person, String provider) {
-        trail.record(TrailEntry.of(Stream.SYSTEM, event)
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, event)
                 .with("person", person.toString())
                 .with("provider", providers.name(provider)));
         return true;

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.PeopleByRule;
@@ -61,7 +61,7 @@ public class MyAccounts {
         }
         byRule.follow(person, accounts.roles(id), Map.of());
         accounts.remove(id);
-        trail.record(TrailEntry.of(Stream.SYSTEM, "identity.account-left")
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "identity.account-left")
                 .with("person", person.toString())
                 .with("provider", providers.name(account.provider())));
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
@@ -128,7 +128,7 @@ public class Newcomers {
                     .param("email", account.email())
                     .param("now", now)
                     .update();
-            trail.record(TrailEntry.of(Stream.SYSTEM, "identity.newcomer-turned-away")
+            trail.record(TrailEntry.of(AuditStream.SYSTEM, "identity.newcomer-turned-away")
                     .with("provider", providers.name(account.provider())));
         }
     }
@@ -157,7 +157,7 @@ public class Newcomers {
         PersonView person = byRule.open(account.username(), account.displayName(), account.email());
         accounts.add(person.id(), account);
         arrived(account);
-        trail.record(TrailEntry.of(Stream.SYSTEM, "identity.newcomer-let-in")
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "identity.newcomer-let-in")
                 .with("person", person.id().toString())
                 .with("name", person.displayName())
                 .with("username", person.username())

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.form.FormOption;
@@ -155,7 +155,7 @@ public class SignAgreement implements StartForm {
                 evidence,
                 people.current().id(),
                 clock.instant()));
-        trail.record(TrailEntry.of(Stream.initiative(initiative), "operation.agreement-signed")
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "operation.agreement-signed")
                 .with("version", text.version())
                 .with("organisation", organisation.toString())
                 .with("name", members.name(Map.of(), organisation))

@@ -3,7 +3,7 @@ package org.hito.operation.agreement;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
@@ -103,7 +103,7 @@ public class WriteAgreement implements StartForm {
         }
         int version = before.map(Agreement::version).orElse(0) + 1;
         agreements.add(new Agreement(initiative, version, text, people.current().id(), clock.instant()));
-        trail.record(TrailEntry.of(Stream.initiative(initiative), "operation.agreement-written")
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "operation.agreement-written")
                 .with("version", version)
                 .with("text", text)
                 .reference(filled.handed().form().reference()));

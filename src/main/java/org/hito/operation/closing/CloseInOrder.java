@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.round.RoundsOfInitiative;
@@ -70,7 +70,7 @@ public class CloseInOrder {
             it.withdraw(now);
             return it;
         });
-        trail.record(TrailEntry.of(Stream.initiative(initiative), "operation.closed-in-order")
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "operation.closed-in-order")
                 .with("farewell", farewell)
                 .with("closedAt", now.toString()));
         events.publishEvent(new InitiativeEndedInOrder(initiative));

@@ -5,7 +5,7 @@ import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.initiative.Initiative;
@@ -108,7 +108,7 @@ public class PrepareEnds {
     }
 
     private static TrailEntry entry(Backing it, String event) {
-        return TrailEntry.of(Stream.initiative(it.initiative()), event)
+        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
                 .with("name", it.name())
                 .with("date", it.ends().toString());
     }

@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.initiative.DirectionKind;
@@ -126,6 +126,6 @@ public class OpenFoundings {
     }
 
     static TrailEntry entry(Founding founding, String event) {
-        return TrailEntry.of(Stream.initiative(founding.initiative()), event);
+        return TrailEntry.of(AuditStream.initiative(founding.initiative()), event);
     }
 }

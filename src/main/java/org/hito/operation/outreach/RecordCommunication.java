@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.initiative.TeamAccess;
@@ -128,7 +128,7 @@ public class RecordCommunication implements StartForm {
                 currentActor.person(),
                 clock.instant());
         communications.add(made);
-        trail.record(TrailEntry.of(Stream.initiative(initiative), "operation.communicated")
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "operation.communicated")
                 .with("id", made.id().toString())
                 .with("audience", made.audience().name())
                 .with("told", made.told())

@@ -3,7 +3,7 @@ package org.hito.operation.representation;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.form.FieldError;
@@ -102,7 +102,7 @@ public class RecordRepresentation extends StartForms.About<UUID> {
                 clock.instant());
         representations.add(now);
         trail.record(TrailEntry.of(
-                        Stream.initiative(initiative),
+                        AuditStream.initiative(initiative),
                         before == null ? "operation.representation-recorded" : "operation.representation-changed")
                 .with("representation", now.id().toString())
                 .with("topic", now.topic())

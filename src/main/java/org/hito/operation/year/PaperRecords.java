@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.hito.audit.Stream;
+import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.TrailedRecords;
 import org.hito.audit.record.SummaryPages;
 import org.hito.audit.record.TrailedRows;
@@ -62,8 +63,8 @@ class PaperRecords implements TrailedRecords, SummaryPages {
 
     @Override
     public List<Kind> kinds() {
-        return java.util.stream.Stream.of(Asked.values())
-                .flatMap(it -> java.util.stream.Stream.of(told(it), toldBefore(it)))
+        return Stream.of(Asked.values())
+                .flatMap(it -> Stream.of(told(it), toldBefore(it)))
                 .toList();
     }
 
@@ -160,7 +161,7 @@ class PaperRecords implements TrailedRecords, SummaryPages {
         }
 
         @Override
-        public List<Row> of(Set<Stream> histories) {
+        public List<Row> of(Set<AuditStream> histories) {
             return there.of(histories);
         }
 
@@ -170,7 +171,7 @@ class PaperRecords implements TrailedRecords, SummaryPages {
         }
 
         @Override
-        public @Nullable String page(Stream history, Map<String, String> named) {
+        public @Nullable String page(AuditStream history, Map<String, String> named) {
             return Ids.find(named.getOrDefault(asked.id, ""))
                     .flatMap(it -> jdbc.sql("SELECT substring(papers FROM '%s') FROM %s WHERE id = ?"
                                     .formatted(YearPapers.ADDRESS, asked.table))
@@ -187,7 +188,7 @@ class PaperRecords implements TrailedRecords, SummaryPages {
     public Optional<Summary> summary(String page) {
         return YearPapers.initiative(page)
                 .map(it -> new Summary(
-                        Stream.initiative(it),
+                        AuditStream.initiative(it),
                         Set.of(PAPER),
                         differs -> differs.path() != null
                                 && (differs.path().equals(page)

@@ -3,8 +3,8 @@ package org.hito.operation.year;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.Stream;
 import org.hito.council.round.RoundAccess;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -103,7 +103,7 @@ public class VisibleYears {
     /** One that a body was given, and that somebody took away behind the back of Hito, is told apart from one that there never was. */
     private ProblemException missing(Year year, int number) {
         String path = "/initiatives/%s/years/%d/papers/%d".formatted(year.initiative(), year.number(), number);
-        return records.in(Set.of(Stream.initiative(year.initiative())), Set.of(PaperRecords.PAPER)).stream()
+        return records.in(Set.of(AuditStream.initiative(year.initiative())), Set.of(PaperRecords.PAPER)).stream()
                 .filter(it -> path.equals(it.path()) && it.table() == null)
                 .findFirst()
                 .<ProblemException>map(it -> {

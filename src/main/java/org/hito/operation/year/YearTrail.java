@@ -1,7 +1,7 @@
 package org.hito.operation.year;
 
 import java.util.Objects;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.TrailEntry;
 
 /** Entries about a year stand in the stream of its initiative and name it. */
@@ -10,7 +10,7 @@ final class YearTrail {
     private YearTrail() {}
 
     static TrailEntry of(Year year, String event) {
-        return TrailEntry.of(Stream.initiative(year.initiative()), event).with("year", String.valueOf(year.number()));
+        return TrailEntry.of(AuditStream.initiative(year.initiative()), event).with("year", String.valueOf(year.number()));
     }
 
     /** One that moves the year: it says how it stands from then on. */

@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
 import org.hito.audit.SealedValues;
-import org.hito.audit.Stream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
@@ -149,13 +149,13 @@ public class Contacts {
         if (earlier.erase(organisation) == 0) {
             throw StateMoved.slip("problem.contact-erased");
         }
-        trail.record(TrailEntry.of(Stream.SYSTEM, "actor.earlier-contacts-erased")
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "actor.earlier-contacts-erased")
                 .with("organisation", organisation.toString())
                 .with("name", organisations.known(organisation).name()));
     }
 
     private TrailEntry entry(String event, Contact contact) {
-        return TrailEntry.of(Stream.SYSTEM, event)
+        return TrailEntry.of(AuditStream.SYSTEM, event)
                 .with("contact", contact.id().toString())
                 .with("organisation", contact.organisation().toString())
                 .with("name", organisations.known(contact.organisation()).name());

@@ -3,7 +3,7 @@ package org.hito.organisation.contact;
 import java.util.UUID;
 import org.hito.admin.retention.Erasure;
 import org.hito.admin.retention.Ground;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
@@ -60,7 +60,7 @@ public class EraseContact {
             throw StateMoved.slip("problem.contact-erased");
         }
         erasure.erase(ContactsToErase.KIND, id, ground);
-        trail.record(TrailEntry.of(Stream.SYSTEM, "actor.contact-erased")
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "actor.contact-erased")
                 .with("contact", id.toString())
                 .with("organisation", contact.organisation().toString())
                 .with("name", organisations.known(contact.organisation()).name())

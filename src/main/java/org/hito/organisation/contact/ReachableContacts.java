@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.AccountDeclined;
@@ -64,7 +64,7 @@ public class ReachableContacts {
         if (contact.status() == Contact.Status.ACTIVE) {
             table.withdrawn(id, clock.instant());
             accounts.end(contact);
-            trail.record(TrailEntry.of(Stream.SYSTEM, "actor.consent-taken-back")
+            trail.record(TrailEntry.of(AuditStream.SYSTEM, "actor.consent-taken-back")
                     .with("contact", id.toString())
                     .with("organisation", contact.organisation().toString())
                     .with("name", organisations.known(contact.organisation()).name()));

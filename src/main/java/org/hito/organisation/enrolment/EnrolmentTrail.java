@@ -3,7 +3,7 @@ package org.hito.organisation.enrolment;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.workflow.engine.Decisions.Evaluation;
@@ -80,7 +80,7 @@ class EnrolmentTrail {
     }
 
     private static TrailEntry of(Enrolment it, String event) {
-        return TrailEntry.of(Stream.initiative(it.initiative()), event)
+        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
                 .with("enrolment", it.id().toString())
                 .with("organisation", it.organisation().toString())
                 .with("name", it.firm())

@@ -7,7 +7,7 @@ import static org.hito.audit.TrailedRecords.Match.LAST;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.TrailedRecords;
 import org.hito.audit.record.PagePath;
 import org.hito.audit.record.SummaryPages;
@@ -178,7 +178,7 @@ class ContributionRecords implements TrailedRecords, SummaryPages {
 
     @Override
     public Optional<Summary> summary(String page) {
-        return FUNDING.thing(page).map(it -> new Summary(Stream.initiative(it), Set.of(ID, RECEIPT, EXPENSE)));
+        return FUNDING.thing(page).map(it -> new Summary(AuditStream.initiative(it), Set.of(ID, RECEIPT, EXPENSE)));
     }
 
     /** What a form about the contribution itself says of having received it has no entry of its own. */

@@ -5,7 +5,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.jspecify.annotations.Nullable;
@@ -103,7 +103,7 @@ class ContributionTrail {
     }
 
     private static TrailEntry entry(String event, Contribution it) {
-        return TrailEntry.of(Stream.initiative(it.initiative()), event)
+        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
                 .with("contribution", it.id().toString())
                 .with("project", it.project() == null ? null : it.project().toString())
                 .with("name", it.contributor())

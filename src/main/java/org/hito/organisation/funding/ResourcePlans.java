@@ -5,7 +5,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -46,7 +46,7 @@ public class ResourcePlans {
                 .params(initiative, plan.yearlyBudget(), plan.currency(), plan.years(), Timestamp.from(now))
                 .update();
         if (told > 0) {
-            trail.record(TrailEntry.of(Stream.initiative(initiative), "actor.resources-needed")
+            trail.record(TrailEntry.of(AuditStream.initiative(initiative), "actor.resources-needed")
                     .with("amount", plan.yearlyBudget())
                     .with("currency", plan.currency())
                     .with("years", plan.years())

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.organisation.enrolment.MergeEnrolments;
@@ -52,7 +52,7 @@ public class MergeActors {
         enrolments.beforeMerge(mergedId, survivorId, primary);
         Map<String, Integer> moved = moved(mergedId, survivorId);
         organisations.merged(merged, survivor, after, initiatives);
-        trail.record(TrailEntry.of(Stream.SYSTEM, "actor.organisations-merged")
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "actor.organisations-merged")
                 .with("organisation", survivorId.toString())
                 .with("merged", mergedId.toString())
                 .with("name", merged.name())
@@ -63,7 +63,7 @@ public class MergeActors {
                 .with("grounds", grounds));
         Map<UUID, String> called = table.called(survivorId);
         for (UUID initiative : initiatives) {
-            trail.record(TrailEntry.of(Stream.initiative(initiative), "actor.merged")
+            trail.record(TrailEntry.of(AuditStream.initiative(initiative), "actor.merged")
                     .with("organisation", survivorId.toString())
                     .with("merged", mergedId.toString())
                     .with("name", merged.name())

@@ -3,7 +3,7 @@ package org.hito.organisation.merge;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.organisation.register.ActorRegister;
@@ -88,7 +88,7 @@ public class NamedWrongly {
     private void leave(UUID initiative, UUID organisation, String grounds) {
         String name = organisations.name(organisation);
         if (kept.leave(initiative, organisation)) {
-            trail.record(TrailEntry.of(Stream.initiative(initiative), "actor.left-out")
+            trail.record(TrailEntry.of(AuditStream.initiative(initiative), "actor.left-out")
                     .with("organisation", organisation.toString())
                     .with("name", name)
                     .with("grounds", grounds));

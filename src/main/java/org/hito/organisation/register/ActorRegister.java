@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.jspecify.annotations.Nullable;
@@ -286,6 +286,6 @@ public class ActorRegister {
     }
 
     private static TrailEntry entry(UUID initiative, String event, String name) {
-        return TrailEntry.of(Stream.initiative(initiative), event).with("name", name);
+        return TrailEntry.of(AuditStream.initiative(initiative), event).with("name", name);
     }
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.form.FormOption;
@@ -111,7 +111,7 @@ public class Organisations {
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void exported(String format, Map<String, String> asked) {
         mustBeRead();
-        trail.record(TrailEntry.of(Stream.SYSTEM, "actor.register-exported")
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "actor.register-exported")
                 .with("format", format)
                 .with("filter", asked));
     }
@@ -279,7 +279,7 @@ public class Organisations {
     }
 
     private void renamed(UUID initiative, String earlier, Organisation now) {
-        trail.record(TrailEntry.of(Stream.initiative(initiative), "actor.renamed")
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "actor.renamed")
                 .with("organisation", now.id().toString())
                 .with("earlier", earlier)
                 .with("name", now.name()));
@@ -294,7 +294,7 @@ public class Organisations {
     }
 
     private static TrailEntry entry(String event, Organisation organisation) {
-        return TrailEntry.of(Stream.SYSTEM, event)
+        return TrailEntry.of(AuditStream.SYSTEM, event)
                 .with("organisation", organisation.id().toString())
                 .with("name", organisation.name());
     }

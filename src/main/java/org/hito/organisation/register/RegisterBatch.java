@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.springframework.context.ApplicationEventPublisher;
@@ -99,7 +99,7 @@ public class RegisterBatch {
     public void add(List<Organisation> organisations, UUID source) {
         batch.add(organisations, clock.instant());
         for (Organisation it : organisations) {
-            trail.record(TrailEntry.of(Stream.SYSTEM, "actor.organisation-registered")
+            trail.record(TrailEntry.of(AuditStream.SYSTEM, "actor.organisation-registered")
                     .with("organisation", it.id().toString())
                     .with("name", it.name())
                     .with("import", source.toString())

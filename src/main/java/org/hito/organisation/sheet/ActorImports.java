@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.document.sheet.Sheet;
@@ -149,7 +149,7 @@ public class ActorImports {
         if (now.bad() == 0) {
             files.forget(now.file());
         }
-        trail.record(TrailEntry.of(Stream.SYSTEM, "actor.organisations-imported")
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "actor.organisations-imported")
                 .with("import", seen.id().toString())
                 .with("file", seen.fileName())
                 .with("sha256", seen.sha256())

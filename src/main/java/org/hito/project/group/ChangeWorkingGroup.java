@@ -3,7 +3,7 @@ package org.hito.project.group;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.round.VotersOnProject;
@@ -128,7 +128,7 @@ public class ChangeWorkingGroup {
     }
 
     private static TrailEntry of(WorkingGroup group, String event) {
-        return TrailEntry.of(Stream.initiative(group.initiative()), event)
+        return TrailEntry.of(AuditStream.initiative(group.initiative()), event)
                 .with("group", group.id().toString())
                 .with("theme", group.theme());
     }

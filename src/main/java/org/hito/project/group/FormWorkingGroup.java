@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.platform.BadInput;
@@ -91,7 +91,7 @@ public class FormWorkingGroup extends StartForms.About<WorkingGroup> {
     private WorkingGroup formed(UUID initiative, FormWorkingGroupForm form, @Nullable String reference) {
         WorkingGroup group = form.group(UUID.randomUUID(), initiative);
         groups.add(group, clock.instant());
-        trail.record(TrailEntry.of(Stream.initiative(initiative), "project.group-formed")
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "project.group-formed")
                 .with("group", group.id().toString())
                 .with("theme", group.theme())
                 .with("members", group.members().stream().map(UUID::toString).toList())

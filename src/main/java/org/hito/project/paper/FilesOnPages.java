@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.record.PagePath;
 import org.hito.audit.record.SummaryPages;
 import org.hito.document.FilePlaces;
@@ -58,12 +58,12 @@ class FilesOnPages implements SummaryPages {
                         ? Map.entry("request", String.valueOf(it.request()))
                         : Map.entry("item", it.item().toString()))
                 .map(asked ->
-                        new Summary(Stream.initiative(project.initiative()), Set.of("dossier"), it -> asked.getValue()
+                        new Summary(AuditStream.initiative(project.initiative()), Set.of("dossier"), it -> asked.getValue()
                                 .equals(it.ids().get(asked.getKey()))));
     }
 
     private Summary files(Project project) {
         return Summary.listing(
-                Set.of(Stream.initiative(project.initiative())), FilePlaces.RECORD, () -> files.ids(project));
+                Set.of(AuditStream.initiative(project.initiative())), FilePlaces.RECORD, () -> files.ids(project));
     }
 }

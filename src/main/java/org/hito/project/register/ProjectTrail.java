@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.TrailEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,7 @@ public final class ProjectTrail {
     private ProjectTrail() {}
 
     public static TrailEntry of(Project project, String event) {
-        return TrailEntry.of(org.hito.audit.Stream.initiative(project.initiative()), event)
+        return TrailEntry.of(AuditStream.initiative(project.initiative()), event)
                 .with("project", project.id().toString())
                 .with("name", project.name());
     }

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
@@ -74,7 +74,7 @@ public class Neighbours {
                 throw StateMoved.slip("problem.community-known");
             }
             trail.record(
-                    TrailEntry.of(Stream.SYSTEM, "publication.community-named").with("address", address));
+                    TrailEntry.of(AuditStream.SYSTEM, "publication.community-named").with("address", address));
         });
         // no connection waits for a stranger
         read(table.find(id).orElseThrow(), A_DAY);
@@ -86,7 +86,7 @@ public class Neighbours {
         transaction.executeWithoutResult(status -> {
             Neighbour it = table.find(id).orElseThrow(() -> new NotFound("problem.community-not-found"));
             table.remove(id);
-            trail.record(TrailEntry.of(Stream.SYSTEM, "publication.community-removed")
+            trail.record(TrailEntry.of(AuditStream.SYSTEM, "publication.community-removed")
                     .with("address", it.address()));
         });
     }

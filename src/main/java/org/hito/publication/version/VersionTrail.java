@@ -1,7 +1,7 @@
 package org.hito.publication.version;
 
 import java.time.Instant;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.platform.Sha256;
@@ -26,7 +26,7 @@ class VersionTrail {
     }
 
     private static TrailEntry entry(String event, PageVersion it, Instant at) {
-        return TrailEntry.of(Stream.initiative(it.initiative()), event)
+        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
                 .with("id", it.id().toString())
                 .with("number", it.number())
                 .with("digest", it.digest())

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.item.ItemKind;
@@ -69,7 +69,7 @@ class BaselineDecided {
             indicators.begin(indicator, it.baseline(), it.targets());
         }
         String event = adopted ? "results.baseline-change-adopted" : "results.baseline-change-refused";
-        TrailEntry entry = TrailEntry.of(Stream.initiative(indicator.initiative()), event)
+        TrailEntry entry = TrailEntry.of(AuditStream.initiative(indicator.initiative()), event)
                 .with("id", indicator.id().toString())
                 .with("indicator", indicator.name())
                 .with("baseline", it.baseline().value())

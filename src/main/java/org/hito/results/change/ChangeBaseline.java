@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.round.PutToVote;
@@ -101,7 +101,7 @@ public class ChangeBaseline extends IndicatorStart<BaselineChange> {
                 BaselineChange.Status.PENDING);
         Instant now = clock.instant();
         changes.add(asked, currentActor.person(), now);
-        trail.record(TrailEntry.of(Stream.initiative(indicator.initiative()), "results.baseline-change-asked")
+        trail.record(TrailEntry.of(AuditStream.initiative(indicator.initiative()), "results.baseline-change-asked")
                 .with("id", id.toString())
                 .with("indicator", indicator.name())
                 .with("baseline", asked.baseline().value())

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
@@ -128,7 +128,7 @@ public class DesignEvaluation extends StartForms.About<EvaluationDesign> {
                 clock.instant());
         designs.add(now);
         trail.record(TrailEntry.of(
-                        Stream.initiative(initiative),
+                        AuditStream.initiative(initiative),
                         before == 0 ? "results.evaluation-designed" : "results.evaluation-design-changed")
                 .with("data", filled.data())
                 .reference(filled.handed().form().reference())

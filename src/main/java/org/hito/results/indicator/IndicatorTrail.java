@@ -3,7 +3,7 @@ package org.hito.results.indicator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +64,7 @@ class IndicatorTrail {
     }
 
     private static TrailEntry entry(String event, Indicator it) {
-        return TrailEntry.of(Stream.initiative(it.initiative()), event)
+        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
                 .with("id", it.id().toString())
                 .with("indicator", it.name());
     }

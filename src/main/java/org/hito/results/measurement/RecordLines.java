@@ -10,7 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.audit.Stream;
+import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.form.FieldError;
@@ -155,7 +156,7 @@ public class RecordLines {
 
     private static List<String> names(List<Indicator> known) {
         return known.stream()
-                .flatMap(it -> java.util.stream.Stream.of(it.name(), JudgeLines.whole(it)))
+                .flatMap(it -> Stream.of(it.name(), JudgeLines.whole(it)))
                 .toList();
     }
 
@@ -181,7 +182,7 @@ public class RecordLines {
             }
         });
         told.forEach((indicator, measured) ->
-                trail.record(TrailEntry.of(Stream.initiative(initiative), "results.firms-measured")
+                trail.record(TrailEntry.of(AuditStream.initiative(initiative), "results.firms-measured")
                         .with("id", indicator.toString())
                         .with("indicator", indicators.seen(indicator).name())
                         .with("count", measured.size())));

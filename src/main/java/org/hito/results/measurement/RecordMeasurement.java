@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.form.FieldError;
@@ -147,7 +147,7 @@ public class RecordMeasurement extends IndicatorStart<Measurement> {
     }
 
     private static TrailEntry told(Indicator indicator, @Nullable Measurement wrong) {
-        Stream initiative = Stream.initiative(indicator.initiative());
+        AuditStream initiative = AuditStream.initiative(indicator.initiative());
         return wrong == null
                 ? TrailEntry.of(initiative, "results.measured")
                 : TrailEntry.of(initiative, "results.measurement-corrected")

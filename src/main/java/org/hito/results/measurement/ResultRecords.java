@@ -3,8 +3,8 @@ package org.hito.results.measurement;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.hito.audit.AuditStream;
 import org.hito.audit.ErasedWords;
-import org.hito.audit.Stream;
 import org.hito.audit.TrailedRecords;
 import org.hito.audit.record.PagePath;
 import org.hito.audit.record.SummaryPages;
@@ -212,7 +212,7 @@ class ResultRecords implements TrailedRecords, SummaryPages {
 
     @Override
     public Optional<Summary> summary(String page) {
-        return RESULTS.thing(page).map(it -> new Summary(Stream.initiative(it), Set.of(INDICATOR, MEASUREMENT)));
+        return RESULTS.thing(page).map(it -> new Summary(AuditStream.initiative(it), Set.of(INDICATOR, MEASUREMENT)));
     }
 
     private Rows of(String query) {

@@ -4,7 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.platform.PlainName;
@@ -73,7 +74,7 @@ public class StartingPoints {
                             + " VALUES (?, ?, ?, ?, ?, ?)")
                     .params(work, position, it.indicator(), it.value(), it.on(), it.source())
                     .update();
-            trail.record(TrailEntry.of(Stream.initiative(initiative), "results.starting-point-frozen")
+            trail.record(TrailEntry.of(AuditStream.initiative(initiative), "results.starting-point-frozen")
                     .with("work", work.toString())
                     .with("indicator", it.indicator())
                     .with("baseline", it.value())
@@ -90,7 +91,7 @@ public class StartingPoints {
                 .list();
     }
 
-    private java.util.stream.Stream<Indicator> alike(UUID initiative, NamedIndicator named) {
+    private Stream<Indicator> alike(UUID initiative, NamedIndicator named) {
         return indicators.all(initiative).stream()
                 .filter(it -> PlainName.of(it.name()).equals(PlainName.of(named.name())));
     }

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.hito.audit.AuditStream;
 import org.hito.audit.ErasedWords;
-import org.hito.audit.Stream;
 import org.hito.audit.TrailedRecords;
 import org.hito.audit.record.TrailedRows;
 import org.jspecify.annotations.Nullable;
@@ -117,7 +117,7 @@ class AnswerRecords implements TrailedRecords {
         }
 
         private Row placed(Row row) {
-            return row.stream().equals(Stream.SYSTEM) ? new Row(row.stream(), row.ids(), row.values(), SYSTEM) : row;
+            return row.stream().equals(AuditStream.SYSTEM) ? new Row(row.stream(), row.ids(), row.values(), SYSTEM) : row;
         }
 
         @Override
@@ -131,7 +131,7 @@ class AnswerRecords implements TrailedRecords {
         }
 
         @Override
-        public List<Row> of(Set<Stream> histories) {
+        public List<Row> of(Set<AuditStream> histories) {
             return found.of(histories).stream().map(this::placed).toList();
         }
 
@@ -142,7 +142,7 @@ class AnswerRecords implements TrailedRecords {
 
         /** An answer that is gone was given to a task, which still knows its initiative. */
         @Override
-        public @Nullable String page(Stream history, Map<String, String> named) {
+        public @Nullable String page(AuditStream history, Map<String, String> named) {
             return jdbc.sql("SELECT initiative::text FROM inbox_task WHERE id = ? AND initiative IS NOT NULL")
                     .param(Objects.requireNonNull(named.get(TASK)))
                     .query(String.class)

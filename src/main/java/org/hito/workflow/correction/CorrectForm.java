@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.platform.BadInput;
@@ -113,7 +113,7 @@ public class CorrectForm {
         Instant now = later(before.at());
         entries.correct(before, handed.form(), after, grounds, person, now);
         trail.record(TrailEntry.of(
-                        before.initiative() == null ? Stream.SYSTEM : Stream.initiative(before.initiative()),
+                        before.initiative() == null ? AuditStream.SYSTEM : AuditStream.initiative(before.initiative()),
                         "task.corrected")
                 .with("task", before.task())
                 .with("process", before.process())

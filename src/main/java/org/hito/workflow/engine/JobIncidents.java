@@ -3,7 +3,7 @@ package org.hito.workflow.engine;
 import org.camunda.bpm.engine.impl.incident.DefaultIncidentHandler;
 import org.camunda.bpm.engine.impl.incident.IncidentContext;
 import org.camunda.bpm.engine.runtime.Incident;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.slf4j.Logger;
@@ -26,7 +26,7 @@ class JobIncidents extends DefaultIncidentHandler {
     public Incident handleIncident(IncidentContext context, String message) {
         LOG.error("{} has failed for the last time and waits at /incidents: {}", context.getActivityId(), message);
         trail.getObject()
-                .record(TrailEntry.of(Stream.SYSTEM, "job.stuck")
+                .record(TrailEntry.of(AuditStream.SYSTEM, "job.stuck")
                         .with("element", context.getActivityId())
                         .with("job", context.getConfiguration()));
         return super.handleIncident(context, message);

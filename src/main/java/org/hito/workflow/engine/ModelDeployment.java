@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.Deployment;
 import org.camunda.bpm.engine.repository.DeploymentBuilder;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.form.FormSchema;
@@ -107,7 +107,7 @@ class ModelDeployment implements SmartLifecycle {
         models.forEach((name, content) -> deployment.addInputStream(name, new ByteArrayInputStream(content)));
         transaction.executeWithoutResult(status -> {
             deployment.deploy();
-            trail.record(TrailEntry.of(Stream.SYSTEM, "model.deployed")
+            trail.record(TrailEntry.of(AuditStream.SYSTEM, "model.deployed")
                     .with("count", models.size())
                     .with("sha256", hash));
         });

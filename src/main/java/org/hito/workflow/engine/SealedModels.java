@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
-import org.hito.audit.Stream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.audit.TrailedRecords;
@@ -101,7 +101,7 @@ class SealedModels implements TrailedRecords {
     }
 
     private void seal(String deployment, Map<String, String> models) {
-        trail.record(TrailEntry.of(Stream.MODELS, SEALED)
+        trail.record(TrailEntry.of(AuditStream.MODELS, SEALED)
                 .with("count", models.size())
                 .with(DEPLOYMENT, deployment)
                 .with(MODELS, models));
@@ -137,7 +137,7 @@ class SealedModels implements TrailedRecords {
                         SHA256,
                         named(model, entry.sha256),
                         now == null ? null : named(model, now),
-                        Stream.MODELS.name(),
+                        AuditStream.MODELS.name(),
                         entry.seq,
                         ONE + model));
             }
@@ -165,7 +165,7 @@ class SealedModels implements TrailedRecords {
                             SHA256,
                             entry == null ? null : entry.sha256,
                             it.sha256,
-                            Stream.SYSTEM.name(),
+                            AuditStream.SYSTEM.name(),
                             entry == null ? 0 : entry.seq,
                             sealed.contains(it.deployment) ? null : PAGE);
                 })
@@ -181,7 +181,7 @@ class SealedModels implements TrailedRecords {
     private Sealed sealed(@Nullable String asked) {
         Map<String, Told> models = new TreeMap<>();
         List<String> deployments = new ArrayList<>();
-        told(Stream.MODELS, SEALED, (seq, data) -> {
+        told(AuditStream.MODELS, SEALED, (seq, data) -> {
             deployments.add(data.path(DEPLOYMENT).asString(""));
             data.path(MODELS).properties().forEach(it -> {
                 if (asked == null || asked.equals(it.getKey())) {
@@ -200,7 +200,7 @@ class SealedModels implements TrailedRecords {
     /** Hashes of all that was ever deployed together. */
     private Map<String, Told> together() {
         Map<String, Told> all = new HashMap<>();
-        told(Stream.SYSTEM, "model.deployed", (seq, data) -> {
+        told(AuditStream.SYSTEM, "model.deployed", (seq, data) -> {
             String sha256 = data.path(SHA256).asString("");
             all.put(sha256, new Told(sha256, seq, ""));
         });
@@ -208,7 +208,7 @@ class SealedModels implements TrailedRecords {
     }
 
     /** An entry that somebody has spoilt says nothing; it is named with its history. */
-    private void told(Stream stream, String event, BiConsumer<Long, JsonNode> reader) {
+    private void told(AuditStream stream, String event, BiConsumer<Long, JsonNode> reader) {
         jdbc.sql(
                         """
                         SELECT e.seq, v.data FROM audit_entry e JOIN audit_value v USING (stream, seq)

@@ -2,7 +2,7 @@ package org.hito.workflow.history;
 
 import java.util.Comparator;
 import java.util.List;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.Trail.EngineRow;
 import org.hito.audit.TrailEntry;
@@ -81,7 +81,7 @@ class HistoryBaseline implements SmartLifecycle {
     private void record(List<EngineRow> rows) {
         for (int i = 0; i < rows.size(); i += ROWS_PER_ENTRY) {
             List<EngineRow> some = rows.subList(i, Math.min(i + ROWS_PER_ENTRY, rows.size()));
-            trail.record(TrailEntry.of(Stream.SYSTEM, LoggedHistory.BASELINE).with("count", some.size()));
+            trail.record(TrailEntry.of(AuditStream.SYSTEM, LoggedHistory.BASELINE).with("count", some.size()));
             some.forEach(history::attach);
         }
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail.EngineRow;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -41,7 +41,7 @@ class LoggedHistory {
     /** When the rows of an earlier version were recorded; empty if there were none. */
     Optional<Instant> baseline() {
         return jdbc.sql("SELECT at FROM audit_entry WHERE stream = ? AND event = ? ORDER BY seq LIMIT 1")
-                .params(Stream.SYSTEM.name(), BASELINE)
+                .params(AuditStream.SYSTEM.name(), BASELINE)
                 .query((row, n) -> row.getTimestamp(1).toInstant())
                 .optional();
     }

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.platform.CurrentActor;
@@ -77,7 +77,7 @@ public class CompleteTask {
     }
 
     private void record(TaskRow row, TaskForms.Handed handed, FormSubmission.Accepted accepted, Instant now) {
-        Stream stream = row.initiative() == null ? Stream.SYSTEM : Stream.initiative(row.initiative());
+        AuditStream stream = row.initiative() == null ? AuditStream.SYSTEM : AuditStream.initiative(row.initiative());
         TrailEntry entry = TrailEntry.of(stream, "task.submitted")
                 .with("task", row.id())
                 .with("process", row.process())

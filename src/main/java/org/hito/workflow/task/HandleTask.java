@@ -2,7 +2,7 @@ package org.hito.workflow.task;
 
 import java.time.Clock;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.platform.CurrentActor;
@@ -120,7 +120,7 @@ public class HandleTask {
     }
 
     private void record(TaskRow row, String event) {
-        Stream stream = row.initiative() == null ? Stream.SYSTEM : Stream.initiative(row.initiative());
+        AuditStream stream = row.initiative() == null ? AuditStream.SYSTEM : AuditStream.initiative(row.initiative());
         trail.record(TrailEntry.of(stream, event)
                 .with("task", row.id())
                 .with("process", row.process())

@@ -11,7 +11,7 @@ import org.camunda.bpm.engine.impl.bpmn.behavior.MultiInstanceActivityBehavior;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.workflow.engine.TaskWatcher;
@@ -82,7 +82,7 @@ class TaskProjection implements TaskWatcher {
         List<String> audience = instead.isEmpty() ? audience(roles, row, scope, owner) : instead;
         table.insert(row, audience);
         trail.record(TrailEntry.of(
-                        scope.initiative() == null ? Stream.SYSTEM : Stream.initiative(scope.initiative()),
+                        scope.initiative() == null ? AuditStream.SYSTEM : AuditStream.initiative(scope.initiative()),
                         "task.created")
                 .with("task", row.id())
                 .with("process", process)

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.assurance.proof.UnpackedProof;
+import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.Stream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.audit.TrailVerifier;
@@ -108,12 +108,12 @@ class ErasureIT {
         community.as(
                 admin,
                 () -> community.inTransaction(() -> {
-                    trail.record(TrailEntry.of(Stream.initiative(stage.initiative()), "task.claimed")
+                    trail.record(TrailEntry.of(AuditStream.initiative(stage.initiative()), "task.claimed")
                             .with("task", "none")
                             .with("note", "Lo dijo " + name + " el lunes.")
                             .with("lines", "Vino:\n" + name + "\n\"" + mail + "\"")
                             .with("choice", "stays as it is"));
-                    trail.record(TrailEntry.of(Stream.SYSTEM, "audit.read")
+                    trail.record(TrailEntry.of(AuditStream.SYSTEM, "audit.read")
                             .with("path", "/audit/search?words=" + URLEncoder.encode(name, UTF_8))
                             .with("before", UriUtils.encode(mail, UTF_8)));
                     List.of("Con " + URLEncoder.encode(name, UTF_8), "{\"a\":\"Con:\\n" + name + "\\t" + mail + "\"}")
@@ -121,7 +121,7 @@ class ErasureIT {
                                     .params(it, stage.initiative())
                                     .update());
                     trail.record(
-                            TrailEntry.of(Stream.initiative(stage.initiative()), "initiative.registration-corrected")
+                            TrailEntry.of(AuditStream.initiative(stage.initiative()), "initiative.registration-corrected")
                                     .with("registeredName", "Sin nadie, " + mail));
                     jdbc.sql("UPDATE creation_registration SET corrected_by = ? WHERE initiative = ?")
                             .params(admin, stage.initiative())
@@ -144,7 +144,7 @@ class ErasureIT {
         community.as(
                 admin,
                 () -> community.inTransaction(() -> {
-                    trail.record(TrailEntry.of(Stream.SYSTEM, "audit.read").with("path", "/people?q=" + username));
+                    trail.record(TrailEntry.of(AuditStream.SYSTEM, "audit.read").with("path", "/people?q=" + username));
                     return username;
                 }));
 
@@ -160,8 +160,8 @@ class ErasureIT {
                         .query(String.class)
                         .list())
                 .hasSize(1);
-        assertThat(verifier.verify(Stream.SYSTEM).whole()).isTrue();
-        assertThat(records.in(Set.of(Stream.SYSTEM), Set.of("person", "account")))
+        assertThat(verifier.verify(AuditStream.SYSTEM).whole()).isTrue();
+        assertThat(records.in(Set.of(AuditStream.SYSTEM), Set.of("person", "account")))
                 .noneMatch(it -> it.toString().contains(somebody.toString()));
     }
 
@@ -197,8 +197,8 @@ class ErasureIT {
                         .list())
                 .as("also before their last change")
                 .isEmpty();
-        assertThat(verifier.verify(Stream.SYSTEM).whole()).isTrue();
-        assertThat(verifier.verify(Stream.initiative(stage.initiative())).whole())
+        assertThat(verifier.verify(AuditStream.SYSTEM).whole()).isTrue();
+        assertThat(verifier.verify(AuditStream.initiative(stage.initiative())).whole())
                 .isTrue();
         assertThat(Answer.of(mvc, 200, get("/people/" + person).with(as.visitor("admin"))))
                 .contains("[borrado · erased ", "Ley 1581 de 2012]");

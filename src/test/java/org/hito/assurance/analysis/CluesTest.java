@@ -12,9 +12,9 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.History.Place;
-import org.hito.audit.Stream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.rule.Vote;
@@ -345,7 +345,7 @@ class CluesTest {
     }
 
     private TrailEntry entry(String event) {
-        return TrailEntry.of(Stream.initiative(stage.initiative()), event);
+        return TrailEntry.of(AuditStream.initiative(stage.initiative()), event);
     }
 
     private void wrote(UUID person, TrailEntry entry) {

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.hito.assurance.proof.FoundSeals.Given;
+import org.hito.audit.AuditStream;
 import org.hito.audit.HistoryEntry;
-import org.hito.audit.Stream;
 import org.hito.platform.Actor;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -20,14 +20,14 @@ import org.junit.jupiter.api.Test;
 /** Each paper that a body was given is found, whatever others are called or say. */
 class FoundSealsTest {
 
-    private static final Stream STREAM = Stream.initiative(UUID.randomUUID());
+    private static final AuditStream STREAM = AuditStream.initiative(UUID.randomUUID());
     private static final String SAME = "a".repeat(64);
     private static final String OTHER = "b".repeat(64);
 
     private final FoundSeals seals = new FoundSeals(new Scope(
             "Todo",
             "todo",
-            new TreeMap<>(Comparator.comparing(Stream::name)),
+            new TreeMap<>(Comparator.comparing(AuditStream::name)),
             it -> true,
             it -> true,
             it -> true,

@@ -10,10 +10,10 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.HistoryQuery;
-import org.hito.audit.Stream;
 import org.hito.council.minutes.MinutesScene.Council;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Vote;
@@ -369,7 +369,7 @@ class MinutesTest {
     }
 
     private HistoryEntry entry(Council council, String event) {
-        return history.page(new HistoryQuery(Stream.body(council.body()), null, event, null, null, false), null, 1)
+        return history.page(new HistoryQuery(AuditStream.body(council.body()), null, event, null, null, false), null, 1)
                 .items()
                 .get(0);
     }
@@ -377,7 +377,7 @@ class MinutesTest {
     private List<String> events(Council council) {
         return history
                 .page(
-                        new HistoryQuery(Stream.body(council.body()), null, "council.minutes", null, null, false),
+                        new HistoryQuery(AuditStream.body(council.body()), null, "council.minutes", null, null, false),
                         null,
                         50)
                 .items()

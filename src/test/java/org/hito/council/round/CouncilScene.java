@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.body.BodyKind;
@@ -166,7 +166,7 @@ public class CouncilScene {
                                     "INSERT INTO initiative_member (initiative, person, role, since) VALUES (?, ?, 'SECRETARY', now())")
                             .params(scene.initiative(), secretary)
                             .update();
-                    trail.record(TrailEntry.of(Stream.initiative(scene.initiative()), "initiative.team-joined")
+                    trail.record(TrailEntry.of(AuditStream.initiative(scene.initiative()), "initiative.team-joined")
                             .with("person", secretary.toString())
                             .with("role", "SECRETARY")
                             .with("team", team(scene.initiative()))

@@ -7,9 +7,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.Stream;
 import org.hito.council.round.CouncilScene.Before;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Outcome;
@@ -131,7 +131,7 @@ class RecusalTest {
     }
 
     private List<Difference> differences(Before council) {
-        return records.in(Set.of(Stream.initiative(council.initiative())), Set.of("roll", "recusal"));
+        return records.in(Set.of(AuditStream.initiative(council.initiative())), Set.of("roll", "recusal"));
     }
 
     @Test

@@ -12,7 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.TrailVerifier;
 import org.hito.council.body.GiveSubstitute;
 import org.hito.council.round.CouncilScene.Before;
@@ -193,7 +193,7 @@ class RoundRaceTest {
     }
 
     private void whole(Before council) {
-        assertThat(verifier.verify(Stream.initiative(council.initiative())).problems())
+        assertThat(verifier.verify(AuditStream.initiative(council.initiative())).problems())
                 .isEmpty();
     }
 

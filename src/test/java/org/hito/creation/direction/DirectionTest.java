@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.Stream;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
 import org.hito.council.round.Round;
@@ -89,7 +89,7 @@ class DirectionTest {
 
     @AfterEach
     void theHistoryTellsWhoWorksThere() {
-        assertThat(records.in(Set.of(Stream.initiative(stage.initiative())), Set.of("initiative", "milestone")))
+        assertThat(records.in(Set.of(AuditStream.initiative(stage.initiative())), Set.of("initiative", "milestone")))
                 .isEmpty();
     }
 

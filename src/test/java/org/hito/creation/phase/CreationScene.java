@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.body.Bodies;
@@ -110,7 +110,7 @@ public class CreationScene {
         });
         if (!council.equals(before)) {
             trail.record(InitiativeBodies.told(
-                    TrailEntry.of(Stream.initiative(initiative), "council.body-named")
+                    TrailEntry.of(AuditStream.initiative(initiative), "council.body-named")
                             .with("body", council.toString())
                             .with("name", "Consejo Promotor")
                             .with("bodyKind", BodyKind.PROMOTER_COUNCIL.name()),

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Set;
 import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.runtime.Job;
+import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.Stream;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.Outcome;
@@ -294,7 +294,7 @@ class InitiativeLifeTest {
 
     private void fitsItsHistory(Stage stage) {
         assertThat(records.in(
-                        Set.of(Stream.initiative(stage.initiative())),
+                        Set.of(AuditStream.initiative(stage.initiative())),
                         Set.of("initiative", "milestone", "question", "resolution", "consultation")))
                 .isEmpty();
     }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
 import org.hito.audit.SealedValues;
-import org.hito.audit.Stream;
 import org.hito.audit.TrailVerifier;
 import org.hito.creation.phase.CreationScene;
 import org.hito.organisation.register.ActorFacts;
@@ -115,7 +115,7 @@ class ContactTest {
         send(409, stage.director(), post("/api/contacts/" + id + "/erase"), null);
         assertThat(textsWith(person)).as("tables that still hold the name").isEmpty();
         assertThat(textsWith(commitment)).contains("audit_value", "actor_contact");
-        assertThat(verifier.verify(Stream.SYSTEM).whole()).isTrue();
+        assertThat(verifier.verify(AuditStream.SYSTEM).whole()).isTrue();
     }
 
     @Test
@@ -140,7 +140,7 @@ class ContactTest {
 
         send(409, stage.director(), post(path + "/erase"), null);
         assertThat(textsWith(person)).as("tables that still hold the name").isEmpty();
-        assertThat(verifier.verify(Stream.SYSTEM).whole()).isTrue();
+        assertThat(verifier.verify(AuditStream.SYSTEM).whole()).isTrue();
     }
 
     @Test

@@ -8,7 +8,7 @@ import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.TrailVerifier;
 import org.hito.creation.phase.CreationScene;
 import org.hito.platform.TaxId;
@@ -63,7 +63,7 @@ class EnrolmentWebTest extends HonestActs {
         String actors = send(200, stage.director(), get("/api/initiatives/" + stage.initiative() + "/actors"), null);
         assertThat(JsonPath.<List<String>>read(actors, "$.items[?(@.actor.name=='" + name + "')].actor.chainLink"))
                 .containsExactly("MACHINERY");
-        assertThat(verifier.verify(Stream.initiative(stage.initiative())).whole())
+        assertThat(verifier.verify(AuditStream.initiative(stage.initiative())).whole())
                 .isTrue();
         String history =
                 send(200, stage.director(), get("/api/initiatives/" + stage.initiative() + "/history?limit=200"), null);
@@ -178,7 +178,7 @@ class EnrolmentWebTest extends HonestActs {
         assertThat(JsonPath.<String>read(left, "$.status")).isEqualTo("LEFT");
         merge(200, stays, another, third.initiative());
         assertThat(enrolments.identity(UUID.fromString(stays))).contains(third.initiative());
-        assertThat(verifier.verify(Stream.initiative(first.initiative())).whole())
+        assertThat(verifier.verify(AuditStream.initiative(first.initiative())).whole())
                 .isTrue();
     }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.Stream;
 import org.hito.creation.phase.CreationScene;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.organisation.register.Commitment;
@@ -55,7 +55,7 @@ class LeftOutTest {
                 .isZero();
         assertThat(records.compare())
                 .filteredOn(
-                        it -> it.stream().equals(Stream.initiative(initiative).name()))
+                        it -> it.stream().equals(AuditStream.initiative(initiative).name()))
                 .isEmpty();
     }
 }

@@ -14,7 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.TrailVerifier;
 import org.hito.council.body.FirmsOfCluster;
 import org.hito.creation.phase.CreationScene;
@@ -98,7 +98,7 @@ class MergeActorsTest extends HonestActs {
                 .isEmpty();
         named(stage, spelt.toUpperCase());
         assertThat(found(mark)).as("the old spelling leads to the survivor").containsExactly(stays);
-        assertThat(verifier.verify(Stream.SYSTEM).whole()).isTrue();
+        assertThat(verifier.verify(AuditStream.SYSTEM).whole()).isTrue();
         String history =
                 send(200, "auditor", get("/api/initiatives/" + stage.initiative() + "/history?limit=200"), null);
         assertThat(JsonPath.<List<String>>read(history, "$.items[*].event")).contains("actor.merged");

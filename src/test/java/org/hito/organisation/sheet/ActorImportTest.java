@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.TrailVerifier;
 import org.hito.document.sheet.Sheet;
 import org.hito.document.sheet.SheetReader;
@@ -97,7 +97,7 @@ class ActorImportTest {
         assertThat(JsonPath.<Integer>read(done, "$.imported")).isEqualTo(4_963);
         assertThat(count()).isEqualTo(before + 4_963);
         send(409, "professional", post("/api/actor-imports/" + id + "/confirm"), null);
-        assertThat(verifier.verify(Stream.SYSTEM).whole()).isTrue();
+        assertThat(verifier.verify(AuditStream.SYSTEM).whole()).isTrue();
     }
 
     @Test

@@ -8,9 +8,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
-import org.hito.audit.Stream;
 import org.hito.council.advisory.Consultations;
 import org.hito.council.body.Bodies;
 import org.hito.council.condition.ConditionList;
@@ -130,7 +130,7 @@ public class ThingsOfEntry {
         if (!entry.event().startsWith(BECAME) || !(data.get(COMMITMENT) instanceof String id)) {
             return List.of();
         }
-        Stream history = new Stream(entry.stream());
+        AuditStream history = new AuditStream(entry.stream());
         List<Thing> things = new ArrayList<>();
         history.initiative()
                 .map(it -> new Thing("commitments", "/initiatives/" + it + "/commitments#commitment-" + id))

@@ -4,19 +4,19 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** A chain of entries of its own, so that writers do not wait for strangers. */
-public record Stream(String name) {
+public record AuditStream(String name) {
 
     private static final String INITIATIVE = "initiative:";
 
     /** Sign-ins, people, reads, refusals. */
-    public static final Stream SYSTEM = new Stream("system");
+    public static final AuditStream SYSTEM = new AuditStream("system");
 
     /** What forms and models are: short, so that whoever proves by which one something was asked can bring all of it. */
-    public static final Stream MODELS = new Stream("models");
+    public static final AuditStream MODELS = new AuditStream("models");
 
     /** Everything about an initiative, its rounds, ballots and projects included. */
-    public static Stream initiative(UUID id) {
-        return new Stream(INITIATIVE + id);
+    public static AuditStream initiative(UUID id) {
+        return new AuditStream(INITIATIVE + id);
     }
 
     /** The initiative that it is about, if it is about one. */
@@ -27,7 +27,7 @@ public record Stream(String name) {
     }
 
     /** Seats and rules of a body. */
-    public static Stream body(UUID id) {
-        return new Stream("body:" + id);
+    public static AuditStream body(UUID id) {
+        return new AuditStream("body:" + id);
     }
 }
