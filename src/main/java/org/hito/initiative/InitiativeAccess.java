@@ -14,10 +14,10 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.SeatsOfPerson;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.PastMoment;
+import org.hito.platform.Permission;
 import org.hito.platform.past.Past;
 import org.hito.platform.web.Moments;
 import org.springframework.beans.factory.ObjectProvider;
@@ -149,16 +149,16 @@ public class InitiativeAccess {
     /** The initiative, if the acting person has this part in it; 403 for others who see it. */
     public Initiative as(UUID id, TeamRole role) {
         Initiative initiative = visible(id);
-        leave(initiative, role).orRefuse();
+        permission(initiative, role).require();
         return initiative;
     }
 
     /** Leave for whoever has this part in it. */
-    public Leave leave(Initiative initiative, TeamRole role) {
+    public Permission permission(Initiative initiative, TeamRole role) {
         UUID person = people.current().id();
         boolean has =
                 team.of(initiative.id()).stream().anyMatch(it -> it.person().equals(person) && it.role() == role);
-        return Leave.given().unless(!has, () -> notYourPart(initiative.id(), role));
+        return Permission.granted().unless(!has, () -> notYourPart(initiative.id(), role));
     }
 
     /** What those read who do not have this part; a director for whom somebody stands in reads who does it, and until when. */

@@ -1,6 +1,6 @@
 package org.hito.initiative;
 
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 
 /** Life of an initiative; withdrawn and rejected ones are CLOSED. */
@@ -17,8 +17,8 @@ public enum InitiativeStatus {
     }
 
     /** Leave to work on it, for whoever may. */
-    public Leave work() {
-        return Leave.given().unless(!atWork(), () -> new StateMoved("problem.initiative-is." + this));
+    public Permission work() {
+        return Permission.granted().unless(!atWork(), () -> new StateMoved("problem.initiative-is." + this));
     }
 
     public boolean open() {

@@ -129,7 +129,7 @@ public class Initiatives {
 
     /** Refuses while the initiative is on hold and once it is closed. */
     public void mustBeAtWork(UUID id) {
-        status(id).work().orRefuse();
+        status(id).work().require();
     }
 
     public List<Initiative> all(Collection<UUID> ids) {

@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 import org.hito.form.FormOption;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -36,16 +36,16 @@ public class TeamAccess {
     }
 
     public boolean records(Initiative initiative) {
-        return leave(initiative.id(), initiative::status).isGiven();
+        return permission(initiative.id(), initiative::status).isGranted();
     }
 
     /** Leave to record something in an initiative, for whoever sees it. */
-    public Leave leave(UUID initiative) {
-        return leave(initiative, () -> initiatives.status(initiative));
+    public Permission permission(UUID initiative) {
+        return permission(initiative, () -> initiatives.status(initiative));
     }
 
-    private Leave leave(UUID initiative, Supplier<InitiativeStatus> status) {
-        return runs(initiative) ? status.get().work() : Leave.given().unless(true, () -> new NotAllowed(NOT_OF_TEAM));
+    private Permission permission(UUID initiative, Supplier<InitiativeStatus> status) {
+        return runs(initiative) ? status.get().work() : Permission.granted().unless(true, () -> new NotAllowed(NOT_OF_TEAM));
     }
 
     private boolean runs(UUID initiative) {
@@ -56,7 +56,7 @@ public class TeamAccess {
     /** Refuses others than its director and professional, and everybody while it is on hold or closed. */
     public void mustRecord(UUID id) {
         access.visible(id);
-        leave(id).orRefuse();
+        permission(id).require();
     }
 
     /**

@@ -49,7 +49,7 @@ final class FormsOfName {
         if (count < 2 || count > MOST) {
             return List.of();
         }
-        int given = count > 3 ? count - 2 : count == 3 && isGiven(parts.get(1)) ? 2 : 1;
+        int given = count > 3 ? count - 2 : count == 3 && isGranted(parts.get(1)) ? 2 : 1;
         Map<String, Form> forms = new LinkedHashMap<>();
         IntStream.range(1, 1 << count)
                 .boxed()
@@ -94,7 +94,7 @@ final class FormsOfName {
         return parts;
     }
 
-    private static boolean isGiven(String part) {
+    private static boolean isGranted(String part) {
         return GIVEN.contains(PlainName.of(part.substring(part.lastIndexOf(' ') + 1)));
     }
 

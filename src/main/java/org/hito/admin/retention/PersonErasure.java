@@ -6,9 +6,9 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.SeatsOfPerson;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
@@ -50,8 +50,8 @@ public class PersonErasure {
     }
 
     /** Whoever has an office goes on being named in it. */
-    public Leave leave(UUID id) {
-        return Leave.given()
+    public Permission permission(UUID id) {
+        return Permission.granted()
                 .unless(
                         !people.current().has(Role.ADMINISTRATOR),
                         () -> new NotAllowed("problem.role-needed.ADMINISTRATOR"))
@@ -64,7 +64,7 @@ public class PersonErasure {
     @Transactional
     public void erase(UUID id, Ground ground) {
         UUID known = person(id).id();
-        leave(known).orRefuse();
+        permission(known).require();
         erasure.erase(AccountsToErase.KIND, known, ground);
     }
 }

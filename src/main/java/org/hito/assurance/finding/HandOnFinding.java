@@ -15,8 +15,8 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Act;
 import org.hito.workflow.task.FormSubmission;
@@ -71,8 +71,8 @@ public class HandOnFinding {
         this.clock = clock;
     }
 
-    public Leave leave(Finding finding) {
-        return Leave.given()
+    public Permission permission(Finding finding) {
+        return Permission.granted()
                 .unless(
                         !people.current().has(Role.AUDITOR),
                         () -> new NotAllowed("problem.role-needed." + Role.AUDITOR.name()))
@@ -97,7 +97,7 @@ public class HandOnFinding {
     public Finding execute(UUID id, @Nullable String owner, @Nullable String due) {
         table.lock(id);
         Finding before = findings.get(id);
-        leave(before).orRefuse();
+        permission(before).require();
         Act act = submission.act("hand-on-finding", null);
         PersonView next = others(before).stream()
                 .filter(it -> it.id().toString().equals(owner))

@@ -7,8 +7,8 @@ import org.hito.assurance.finding.Finding.Status;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.InboxTasks;
 import org.hito.workflow.task.Notices;
@@ -42,8 +42,8 @@ public class TakeReview {
                 : auditors.stream().map(it -> Notices.key(OWNER, it.id())).toList();
     }
 
-    public Leave leave(Finding finding) {
-        return Leave.given()
+    public Permission permission(Finding finding) {
+        return Permission.granted()
                 .unless(
                         !people.current().has(Role.AUDITOR),
                         () -> new NotAllowed("problem.role-needed." + Role.AUDITOR.name()))
@@ -56,7 +56,7 @@ public class TakeReview {
     @Transactional
     public Finding execute(UUID id) {
         Finding finding = findings.get(id);
-        leave(finding).orRefuse();
+        permission(finding).require();
         tasks.openAt(WriteFinding.PROCESS, Set.of(JUDGE)).stream()
                 .filter(it -> it.businessKey().equals(id.toString()))
                 .filter(it -> tasks.address(

@@ -17,6 +17,6 @@ public class OfferedProof {
     }
 
     public boolean ofDecision(UUID round) {
-        return decisions.leave(rounds.get(round).item()).isGiven();
+        return decisions.permission(rounds.get(round).item()).isGranted();
     }
 }

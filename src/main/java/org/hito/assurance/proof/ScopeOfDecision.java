@@ -24,8 +24,8 @@ import org.hito.dashboard.InitiativeHistory;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -70,7 +70,7 @@ class ScopeOfDecision {
     @Transactional(readOnly = true)
     Scope of(UUID id) {
         Item item = access.visible(id).item();
-        leave(item).orRefuse();
+        permission(item).require();
         List<Round> asked = rounds.ofItem(item.id());
         Set<String> ids = asked.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
         List<Minutes> told = minutes.ofRounds(asked.stream().map(Round::id).toList());
@@ -109,9 +109,9 @@ class ScopeOfDecision {
     }
 
     /** For somebody who sees the rounds: whoever only keeps their session does not see the history that they are part of. */
-    Leave leave(Item item) {
+    Permission permission(Item item) {
         UUID initiative = item.initiative();
-        return Leave.given()
+        return Permission.granted()
                 .unless(
                         !access.papersOpen(item.id()) || initiative != null && access.areClosed(initiative),
                         () -> new NotAllowed("problem.recused"))

@@ -1,6 +1,5 @@
 package org.hito.audit.record;
 
-import StreamSupport;
 import jakarta.annotation.PreDestroy;
 import java.time.Instant;
 import java.util.HashSet;
@@ -8,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.EntryCheck;

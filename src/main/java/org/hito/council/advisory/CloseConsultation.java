@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.workflow.engine.Processes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -45,10 +45,10 @@ public class CloseConsultation {
         this.clock = clock;
     }
 
-    public Leave leave(OpinionRequest request, OpinionStanding reader) {
+    public Permission permission(OpinionRequest request, OpinionStanding reader) {
         return reader.whileOpen(
                 request,
-                Leave.given()
+                Permission.granted()
                         .unless(
                                 !reader.directed().contains(request.initiative()),
                                 () -> access.notYourPart(request.initiative(), TeamRole.DIRECTOR)));
@@ -58,7 +58,7 @@ public class CloseConsultation {
     @Transactional
     public void byDirector(UUID id, String grounds) {
         OpinionRequest request = table.lock(id);
-        leave(request, consultations.standing(List.of(request))).orRefuse();
+        permission(request, consultations.standing(List.of(request))).require();
         end(request, ConsultationEnd.DIRECTOR, currentActor.person(), grounds);
         processes.tell("council.consultation-closed", PROCESS, id.toString(), Map.of());
     }

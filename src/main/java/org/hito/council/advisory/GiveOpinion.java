@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -30,11 +30,11 @@ public class GiveOpinion {
         this.currentActor = currentActor;
     }
 
-    public Leave leave(OpinionRequest request, OpinionStanding reader) {
+    public Permission permission(OpinionRequest request, OpinionStanding reader) {
         Adviser asked = request.adviser(reader.person()).orElse(null);
         return reader.whileOpen(
                         request,
-                        Leave.given()
+                        Permission.granted()
                                 .unless(asked == null, () -> new NotAllowed("problem.opinion-in-person"))
                                 .unless(
                                         asked != null && !reader.seats().contains(asked.seat()),
@@ -51,7 +51,7 @@ public class GiveOpinion {
                 .filter(it -> it.seat().equals(seat) && currentActor.get().kind() == Actor.Kind.PERSON)
                 .orElseThrow(() -> new NotAllowed("problem.opinion-in-person"));
         OpinionStanding reader = consultations.standing(List.of(request));
-        leave(request, reader).orRefuse();
+        permission(request, reader).require();
         Adviser.Given given = new Adviser.Given(opinion, grounds.strip(), reader.now());
         table.give(id, seat, given);
         trail.given(request, adviser, given);

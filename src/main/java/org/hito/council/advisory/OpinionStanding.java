@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.initiative.InitiativeStatus;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 
 /**
@@ -19,9 +19,9 @@ public record OpinionStanding(
         UUID person, Instant now, Set<UUID> seats, Set<UUID> directed, Map<UUID, InitiativeStatus> initiatives) {
 
     /** While opinions are taken; they rest while the initiative is on hold. */
-    Leave whileOpen(OpinionRequest request, Leave leave) {
+    Permission whileOpen(OpinionRequest request, Permission permission) {
         InitiativeStatus status = initiatives.get(request.initiative());
-        Leave open = leave.unless(!request.open(), () -> new StateMoved("problem.consultation-closed"));
-        return open.isGiven() && status != null ? status.work() : open;
+        Permission open = permission.unless(!request.open(), () -> new StateMoved("problem.consultation-closed"));
+        return open.isGranted() && status != null ? status.work() : open;
     }
 }

@@ -76,6 +76,6 @@ class VotesWithoutQuorum implements AwaitedActs {
     }
 
     private boolean mayClose(Round round) {
-        return close.leave(round, standings.of(round)).isGiven();
+        return close.permission(round, standings.of(round)).isGranted();
     }
 }

@@ -9,7 +9,7 @@ import org.hito.council.item.Question;
 import org.hito.council.round.AgendaItems;
 import org.hito.council.round.OpenItem;
 import org.hito.council.round.RoundList;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.web.Moments;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +60,7 @@ public class AskBody {
         this.texts = texts;
     }
 
-    public Leave leave(FollowedCondition condition, Standing standing) {
+    public Permission permission(FollowedCondition condition, Standing standing) {
         return standing.asParty(condition)
                 .unless(condition.motion() != null, () -> StateMoved.slip("problem.condition-before-body"));
     }
@@ -72,11 +72,11 @@ public class AskBody {
     @Transactional
     public UUID execute(UUID id, @Nullable LocalDate until, String grounds) {
         FollowedCondition condition = table.lock(id);
-        leave(condition, access.standing(List.of(condition)))
+        permission(condition, access.standing(List.of(condition)))
                 .unless(
                         until != null && !dates.moreTime(condition, until),
                         () -> StateMoved.slip("problem.not-an-extension"))
-                .orRefuse();
+                .require();
         UUID item = openItem.execute(question(condition, until, grounds));
         try {
             motions.add(item, id, until, grounds);

@@ -3,8 +3,8 @@ package org.hito.council.condition;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -25,7 +25,7 @@ public class ExtendCondition {
         this.trail = trail;
     }
 
-    public Leave leave(FollowedCondition condition, Standing standing) {
+    public Permission permission(FollowedCondition condition, Standing standing) {
         return standing.asChair(condition)
                 .unless(condition.lapsed() != null, () -> new StateMoved("problem.condition-is.LAPSED"))
                 .unless(
@@ -37,9 +37,9 @@ public class ExtendCondition {
     public void execute(UUID id, LocalDate until, String grounds) {
         FollowedCondition condition = table.lock(id);
         access.mustSee(condition);
-        leave(condition, access.standing(List.of(condition)))
+        permission(condition, access.standing(List.of(condition)))
                 .unless(!until.isAfter(condition.due()), () -> StateMoved.slip("problem.not-an-extension"))
-                .orRefuse();
+                .require();
         table.extended(id, grounds, until);
         table.extendedByChair(id);
         trail.extended(condition, grounds, until);

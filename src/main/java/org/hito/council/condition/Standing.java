@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.council.rule.WaivedBy;
 import org.hito.initiative.InitiativeStatus;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 
 /**
@@ -38,9 +38,9 @@ public record Standing(
     }
 
     /** Leave of the chair to change a condition, whatever is changed about it. */
-    Leave asChair(FollowedCondition condition) {
+    Permission asChair(FollowedCondition condition) {
         return worked(
-                Leave.given()
+                Permission.granted()
                         .unless(!chairs(condition), () -> new NotAllowed("problem.not-the-chair"))
                         .unless(isRecused(condition), () -> new NotAllowed("problem.recused"))
                         .unless(owns(condition), () -> new NotAllowed("problem.own-condition")),
@@ -48,9 +48,9 @@ public record Standing(
     }
 
     /** Leave of its owner, or of the chair, to ask something about a condition. */
-    Leave asParty(FollowedCondition condition) {
+    Permission asParty(FollowedCondition condition) {
         return worked(
-                Leave.given()
+                Permission.granted()
                         .unless(
                                 !chairs(condition) && !owns(condition),
                                 () -> new NotAllowed("problem.not-asking-for-condition"))
@@ -59,9 +59,9 @@ public record Standing(
     }
 
     /** Conditions rest while the initiative is on hold, and nothing is asked of one that is settled. */
-    private Leave worked(Leave leave, FollowedCondition condition) {
+    private Permission worked(Permission permission, FollowedCondition condition) {
         InitiativeStatus status = condition.initiative() == null ? null : initiatives.get(condition.initiative());
-        return leave.unless(status != null && !status.atWork(), () -> new StateMoved("problem.initiative-is." + status))
+        return permission.unless(status != null && !status.atWork(), () -> new StateMoved("problem.initiative-is." + status))
                 .unless(!condition.asked(), () -> new StateMoved("problem.condition-is." + condition.status()));
     }
 

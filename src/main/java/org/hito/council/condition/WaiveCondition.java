@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -39,7 +39,7 @@ public class WaiveCondition {
         this.clock = clock;
     }
 
-    public Leave leave(FollowedCondition condition, Standing standing) {
+    public Permission permission(FollowedCondition condition, Standing standing) {
         return standing.asChair(condition)
                 .unless(standing.bodyDecides(condition), () -> new NotAllowed("problem.body-waives"));
     }
@@ -48,7 +48,7 @@ public class WaiveCondition {
     public void execute(UUID id, String grounds) {
         FollowedCondition condition = table.lock(id);
         access.mustSee(condition);
-        leave(condition, access.standing(List.of(condition))).orRefuse();
+        permission(condition, access.standing(List.of(condition))).require();
         Instant now = clock.instant();
         table.settle(id, ConditionStatus.WAIVED, currentActor.person(), grounds, now);
         trail.waived(condition, grounds, now);

@@ -13,8 +13,8 @@ import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -78,8 +78,8 @@ public class ReviewDecision {
                         .collect(Collectors.toSet()));
     }
 
-    public Leave leave(Decision decision, Reviewer reader) {
-        return Leave.given()
+    public Permission permission(Decision decision, Reviewer reader) {
+        return Permission.granted()
                 .unless(decision.papersClosed(), () -> new NotAllowed("problem.recused"))
                 .unless(!reader.answersFor(decision), () -> new NotAllowed("problem.neither-chair-nor-secretary"))
                 .unless(decision.superseded(), () -> new StateMoved("problem.decision-superseded"));
@@ -94,13 +94,13 @@ public class ReviewDecision {
                 .query(UUID.class)
                 .single();
         Decision decision = register.visible(round);
-        leave(decision, reviewer(List.of(decision)))
+        permission(decision, reviewer(List.of(decision)))
                 .unless(
                         due == null
                                 && (decision.review() == null
                                         || decision.review().due() == null),
                         () -> new StateMoved("problem.no-review-planned"))
-                .orRefuse();
+                .require();
         jdbc.sql(
                         """
                         INSERT INTO council_review (round, due, grounds, set_by, set_at) VALUES (?, ?, ?, ?, ?)

@@ -12,8 +12,8 @@ import org.hito.council.rule.Choice;
 import org.hito.council.session.SessionAccess;
 import org.hito.identity.PersonView;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -46,15 +46,15 @@ public class AskToChoose {
      */
     public record Asked(String title, String text, Choice choice, boolean inWriting, boolean secret) {}
 
-    public Leave leave(Body body) {
-        return Leave.given().unless(!access.convenes(body), () -> new NotAllowed("problem.not-convening"));
+    public Permission permission(Body body) {
+        return Permission.granted().unless(!access.convenes(body), () -> new NotAllowed("problem.not-convening"));
     }
 
     /** @return the item */
     @Transactional
     public UUID execute(UUID id, Asked asked) {
         Body body = bodies.get(id);
-        leave(body).orRefuse();
+        permission(body).require();
         if (asked.inWriting() && !body.rule().choicesInWriting()) {
             throw new StateMoved("problem.choice-not-in-writing");
         }

@@ -1,6 +1,6 @@
 package org.hito.council.minutes;
 
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 
 /** What the room says of minutes that has a body approve them at a session. */
 public interface ApprovalAtSession {
@@ -9,8 +9,8 @@ public interface ApprovalAtSession {
     boolean isAhead(Minutes minutes);
 
     /** Leave for whoever presided to approve them alone. */
-    Leave alone(Minutes minutes);
+    Permission alone(Minutes minutes);
 
     /** Leave to change their words: nobody does while the body votes on them. */
-    Leave wording(Minutes minutes);
+    Permission wording(Minutes minutes);
 }

@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
@@ -50,14 +50,14 @@ public class ApproveMinutes {
         this.clock = clock;
     }
 
-    Leave leave(Minutes minutes, MinutesStanding standing) {
-        Leave own = Leave.given()
+    Permission permission(Minutes minutes, MinutesStanding standing) {
+        Permission own = Permission.granted()
                 .unless(!standing.is(SignsAs.CHAIR), () -> new NotAllowed("problem.minutes-only.CHAIR"))
                 .unless(
                         minutes.status() != MinutesStatus.DRAFT,
                         () -> new StateMoved("problem.minutes-are." + minutes.status()));
         // Asked of those alone who could approve: start pages ask for every draft.
-        return own.isGiven() ? own.and(session.alone(minutes)).and(draft.approval(minutes)) : own;
+        return own.isGranted() ? own.and(session.alone(minutes)).and(draft.approval(minutes)) : own;
     }
 
     @Transactional
@@ -69,11 +69,11 @@ public class ApproveMinutes {
     @Transactional
     public void execute(UUID id, @Nullable String read) {
         Minutes minutes = access.lock(id);
-        leave(minutes, access.standing(minutes))
+        permission(minutes, access.standing(minutes))
                 .unless(
                         read != null && !read.equals(minutes.digest()),
                         () -> StateMoved.slip("problem.minutes-reworded"))
-                .orRefuse();
+                .require();
         approve(minutes, new Minutes.Approval(currentActor.person(), clock.instant(), null));
     }
 

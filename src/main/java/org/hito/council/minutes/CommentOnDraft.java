@@ -2,8 +2,8 @@ package org.hito.council.minutes;
 
 import java.time.Clock;
 import java.util.UUID;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -34,8 +34,8 @@ public class CommentOnDraft {
         this.clock = clock;
     }
 
-    Leave leave(Minutes minutes, MinutesStanding standing) {
-        return Leave.given()
+    Permission permission(Minutes minutes, MinutesStanding standing) {
+        return Permission.granted()
                 .unless(
                         minutes.status() != MinutesStatus.DRAFT,
                         () -> new StateMoved("problem.minutes-are." + minutes.status()))
@@ -49,7 +49,7 @@ public class CommentOnDraft {
     public void execute(UUID id, int number, String text) {
         Minutes minutes = access.lock(id);
         MinutesStanding standing = access.standing(minutes);
-        leave(minutes, standing).orRefuse();
+        permission(minutes, standing).require();
         DraftPoint point = desk.point(id, number);
         table.add(new DraftComment(point.id(), standing.person(), text, clock.instant()));
         trail.commented(minutes, number, text);

@@ -31,7 +31,7 @@ class CommentsAwaited implements AwaitedActs {
         return table.unanswered(currentActor.person()).stream()
                 .flatMap(it -> list.find(it.minutes()).stream()
                         .filter(minutes ->
-                                desk.leave(minutes, access.standing(minutes)).isGiven())
+                                desk.permission(minutes, access.standing(minutes)).isGranted())
                         .map(minutes -> line(minutes, it.comments())))
                 .toList();
     }

@@ -10,8 +10,8 @@ import java.util.UUID;
 import org.hito.council.minutes.MinutesText.Fact;
 import org.hito.council.minutes.MinutesText.Part;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.MessageSource;
@@ -50,8 +50,8 @@ public class CorrectMinutes {
         this.clock = clock;
     }
 
-    Leave leave(Minutes minutes, MinutesStanding standing) {
-        return Leave.given()
+    Permission permission(Minutes minutes, MinutesStanding standing) {
+        return Permission.granted()
                 .unless(!standing.is(SignsAs.SECRETARY), () -> new NotAllowed("problem.minutes-only.SECRETARY"))
                 .unless(minutes.status() != MinutesStatus.SIGNED, () -> new StateMoved("problem.minutes-not-signed"));
     }
@@ -60,7 +60,7 @@ public class CorrectMinutes {
     @Transactional
     public UUID execute(UUID id, String words) {
         Minutes corrected = access.lock(id);
-        leave(corrected, access.standing(corrected)).orRefuse();
+        permission(corrected, access.standing(corrected)).require();
         Instant now = clock.instant();
         int number = table.nextNumber(corrected.body());
         MinutesText spanish = write(corrected, number, words, now, DraftMinutes.SPANISH);

@@ -8,9 +8,9 @@ import java.util.UUID;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.minutes.MinutesText.Part;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.web.Moments;
 import org.jspecify.annotations.Nullable;
@@ -59,8 +59,8 @@ public class DraftDesk {
     }
 
     /** Leave to change the words of minutes: for those who will sign them, as long as they are a draft. */
-    Leave leave(Minutes minutes, MinutesStanding standing) {
-        return Leave.given()
+    Permission permission(Minutes minutes, MinutesStanding standing) {
+        return Permission.granted()
                 .unless(standing.signs().isEmpty(), () -> new NotAllowed("problem.minutes-not-worded-by"))
                 .unless(
                         minutes.status() != MinutesStatus.DRAFT,
@@ -98,7 +98,7 @@ public class DraftDesk {
     public boolean open(Minutes minutes) {
         return minutes.status() == MinutesStatus.DRAFT
                 && sharing(minutes).filter(it -> !calendar.past(it.until())).isPresent()
-                && session.wording(minutes).isGiven();
+                && session.wording(minutes).isGranted();
     }
 
     /**
@@ -107,8 +107,8 @@ public class DraftDesk {
      *
      * @param meeting the body does it at a session, where whoever comments is heard: the last day is enough
      */
-    public Leave heard(Minutes minutes, boolean meeting) {
-        return Leave.given()
+    public Permission heard(Minutes minutes, boolean meeting) {
+        return Permission.granted()
                 .unless(
                         sharing(minutes)
                                 .map(Sharing::until)

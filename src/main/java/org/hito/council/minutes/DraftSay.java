@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.springframework.stereotype.Component;
 
 /** What those who read minutes may do with their draft, as the class of each act says. */
@@ -30,15 +30,15 @@ class DraftSay implements DraftActs {
             return List.of();
         }
         return Stream.of(
-                        word.leave(minutes, standing).isGiven() ? "word" : null,
-                        share.leave(minutes, standing).isGiven() ? "share" : null,
-                        comment.leave(minutes, standing).isGiven() ? "comment" : null)
+                        word.permission(minutes, standing).isGranted() ? "word" : null,
+                        share.permission(minutes, standing).isGranted() ? "share" : null,
+                        comment.permission(minutes, standing).isGranted() ? "comment" : null)
                 .filter(Objects::nonNull)
                 .toList();
     }
 
     @Override
-    public Leave approval(Minutes minutes) {
+    public Permission approval(Minutes minutes) {
         return desk.heard(minutes, false);
     }
 

@@ -30,7 +30,7 @@ public class MinutesAhead {
         return points.minutes(item)
                 .flatMap(minutes::find)
                 .flatMap(it -> drafts.heard(it, true)
-                        .refused()
+                        .denial()
                         .map(why -> new Awaited(
                                 texts.getMessage(why.messageKey(), why.args(), LocaleContextHolder.getLocale()),
                                 "/minutes/" + it.id() + "/draft")))

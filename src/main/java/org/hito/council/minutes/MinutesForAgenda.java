@@ -14,7 +14,7 @@ import org.hito.council.item.Paper;
 import org.hito.council.item.Question;
 import org.hito.council.round.OpenItem;
 import org.hito.council.session.LastMinutes;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -103,11 +103,11 @@ class MinutesForAgenda implements LastMinutes {
     }
 
     @Override
-    public Leave vote(UUID item) {
+    public Permission vote(UUID item) {
         return points.minutes(item)
                 .flatMap(minutes::find)
                 .map(it -> drafts.heard(it, true))
-                .orElse(Leave.given());
+                .orElse(Permission.granted());
     }
 
     @Override

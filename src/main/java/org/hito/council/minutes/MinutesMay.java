@@ -30,7 +30,7 @@ public class MinutesMay {
         return Stream.of(
                         awaited(minutes, standing),
                         Stream.of("correct")
-                                .filter(it -> correct.leave(minutes, standing).isGiven()),
+                                .filter(it -> correct.permission(minutes, standing).isGranted()),
                         draft.may(minutes, standing).stream())
                 .flatMap(it -> it)
                 .toList();
@@ -43,8 +43,8 @@ public class MinutesMay {
 
     private Stream<String> awaited(Minutes minutes, MinutesStanding standing) {
         return Stream.of(
-                        approve.leave(minutes, standing).isGiven() ? "approve" : null,
-                        sign.leave(minutes, standing).isGiven() ? "sign" : null)
+                        approve.permission(minutes, standing).isGranted() ? "approve" : null,
+                        sign.permission(minutes, standing).isGranted() ? "sign" : null)
                 .filter(Objects::nonNull);
     }
 }

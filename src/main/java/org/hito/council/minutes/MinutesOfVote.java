@@ -49,6 +49,6 @@ public class MinutesOfVote {
                     .orElse(null);
         }
         Round round = rounds.get(id);
-        return tell.leave(round).isGiven() ? new Told(null, "/minutes#votes-title") : null;
+        return tell.permission(round).isGranted() ? new Told(null, "/minutes#votes-title") : null;
     }
 }

@@ -1,7 +1,7 @@
 package org.hito.council.minutes;
 
 import java.util.Optional;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.web.Moments;
 import org.springframework.stereotype.Component;
@@ -24,14 +24,14 @@ class MinutesOnAgenda implements ApprovalAtSession {
     }
 
     @Override
-    public Leave alone(Minutes minutes) {
-        return Leave.given()
+    public Permission alone(Minutes minutes) {
+        return Permission.granted()
                 .unless(ahead(minutes), it -> new StateMoved("problem.minutes-on-agenda", moments.day(it.planned())));
     }
 
     @Override
-    public Leave wording(Minutes minutes) {
-        return Leave.given()
+    public Permission wording(Minutes minutes) {
+        return Permission.granted()
                 .unless(
                         ahead(minutes).filter(MinutesPoints.Ahead::voting),
                         it -> new StateMoved("problem.minutes-voted-on"));

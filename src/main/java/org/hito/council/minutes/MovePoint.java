@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -22,15 +22,15 @@ public class MovePoint {
         this.access = access;
     }
 
-    Leave leave(Minutes minutes, MinutesStanding standing) {
-        return desk.leave(minutes, standing);
+    Permission permission(Minutes minutes, MinutesStanding standing) {
+        return desk.permission(minutes, standing);
     }
 
     /** @param place from 1; one before the first or behind the last is the first or the last */
     @Transactional
     public void execute(UUID id, int number, int place) {
         Minutes minutes = access.lock(id);
-        leave(minutes, access.standing(minutes)).orRefuse();
+        permission(minutes, access.standing(minutes)).require();
         DraftPoint moved = desk.point(id, number);
         List<DraftPoint> order = new ArrayList<>(table.points(id));
         order.remove(moved);

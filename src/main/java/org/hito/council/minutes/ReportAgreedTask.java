@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -28,8 +28,8 @@ public class ReportAgreedTask {
     }
 
     /** Whose task it is the inbox says. */
-    Leave leave(AgreedTask task) {
-        return Leave.given()
+    Permission permission(AgreedTask task) {
+        return Permission.granted()
                 .unless(task.status() != AgreedStatus.OPEN, () -> StateMoved.slip("problem.agreed-task-settled"));
     }
 
@@ -46,7 +46,7 @@ public class ReportAgreedTask {
     @Transactional
     public void execute(UUID id, boolean done, String told) {
         AgreedTask task = table.lock(id);
-        leave(task).orRefuse();
+        permission(task).require();
         AgreedStatus status = done ? AgreedStatus.DONE : AgreedStatus.NOT_DONE;
         Instant now = clock.instant();
         table.settle(id, status, new AgreedTask.Outcome(told, currentActor.person(), now));

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.workflow.task.Notices;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -51,15 +51,15 @@ public class ShareDraft {
         this.clock = clock;
     }
 
-    Leave leave(Minutes minutes, MinutesStanding standing) {
-        return desk.leave(minutes, standing);
+    Permission permission(Minutes minutes, MinutesStanding standing) {
+        return desk.permission(minutes, standing);
     }
 
     /** @param until today or later */
     @Transactional
     public void execute(UUID id, LocalDate until) {
         Minutes minutes = access.lock(id);
-        leave(minutes, access.standing(minutes)).orRefuse();
+        permission(minutes, access.standing(minutes)).require();
         table.share(new Sharing(id, until, currentActor.person(), clock.instant()));
         trail.shared(minutes, until);
         List<String> keys = readers.of(minutes).stream()

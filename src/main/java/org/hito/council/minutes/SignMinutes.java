@@ -4,8 +4,8 @@ import java.time.Clock;
 import java.util.UUID;
 import org.hito.identity.FreshPassword;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -45,8 +45,8 @@ public class SignMinutes {
         this.clock = clock;
     }
 
-    Leave leave(Minutes minutes, MinutesStanding standing) {
-        return Leave.given()
+    Permission permission(Minutes minutes, MinutesStanding standing) {
+        return Permission.granted()
                 .unless(standing.signs().isEmpty(), () -> new NotAllowed("problem.not-a-signer"))
                 .unless(
                         minutes.status() != MinutesStatus.APPROVED,
@@ -57,7 +57,7 @@ public class SignMinutes {
     /** @param statement what the person declares with the signature */
     public void execute(UUID id, String typed, String statement) {
         Minutes minutes = access.visible(id);
-        leave(minutes, access.standing(minutes)).orRefuse();
+        permission(minutes, access.standing(minutes)).require();
         if (!password.isOfActing(typed)) {
             transaction.executeWithoutResult(status -> trail.wrongPassword(minutes));
             throw password.wrong();
@@ -68,7 +68,7 @@ public class SignMinutes {
     private void sign(UUID id, String statement) {
         Minutes minutes = access.lock(id);
         MinutesStanding standing = access.standing(minutes);
-        leave(minutes, standing).orRefuse();
+        permission(minutes, standing).require();
         SignsAs as = standing.awaited(minutes).orElseThrow();
         Minutes.Signature signature = new Minutes.Signature(as, currentActor.person(), statement, clock.instant());
         table.sign(id, signature);

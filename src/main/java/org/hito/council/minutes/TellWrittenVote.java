@@ -21,8 +21,8 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
@@ -74,9 +74,9 @@ public class TellWrittenVote {
         this.clock = clock;
     }
 
-    Leave leave(Round round) {
+    Permission permission(Round round) {
         UUID person = people.current().id();
-        return Leave.given()
+        return Permission.granted()
                 .unless(
                         !person.equals(chair(round)) && !votes.keeps(round, person),
                         () -> new NotAllowed("problem.vote-not-told-by"))
@@ -93,7 +93,7 @@ public class TellWrittenVote {
     @Transactional
     public UUID execute(UUID id, @Nullable String named) {
         Round round = rounds.lock(id);
-        leave(round).orRefuse();
+        permission(round).require();
         UUID chair = chair(round);
         if (chair == null) {
             throw new StateMoved("problem.minutes-without-chair");

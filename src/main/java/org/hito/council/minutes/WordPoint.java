@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -43,8 +43,8 @@ public class WordPoint {
         this.clock = clock;
     }
 
-    Leave leave(Minutes minutes, MinutesStanding standing) {
-        return desk.leave(minutes, standing);
+    Permission permission(Minutes minutes, MinutesStanding standing) {
+        return desk.permission(minutes, standing);
     }
 
     /**
@@ -54,7 +54,7 @@ public class WordPoint {
     @Transactional
     public void execute(UUID id, @Nullable UUID over, String title, String discussed, List<Agreed> tasks) {
         Minutes minutes = access.lock(desk.seen(id).minutes());
-        leave(minutes, access.standing(minutes)).orRefuse();
+        permission(minutes, access.standing(minutes)).require();
         DraftPoint point = desk.seen(id);
         DraftPoint.Wording last = point.wording();
         if (last != null && !last.id().equals(over)) {

@@ -11,9 +11,9 @@ import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.StartDrafts;
@@ -108,9 +108,9 @@ public class WordPointStart implements StartForm {
     }
 
     @Override
-    public Leave leave(@Nullable UUID about) {
+    public Permission permission(@Nullable UUID about) {
         Minutes minutes = access.visible(point(about).minutes());
-        return word.leave(minutes, access.standing(minutes));
+        return word.permission(minutes, access.standing(minutes));
     }
 
     private DraftPoint point(@Nullable UUID about) {

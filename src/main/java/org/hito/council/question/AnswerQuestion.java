@@ -8,9 +8,9 @@ import org.hito.council.item.Item;
 import org.hito.council.round.RoundAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -41,11 +41,11 @@ public class AnswerQuestion {
         this.clock = clock;
     }
 
-    Leave leave(Item item, MemberQuestion question) {
+    Permission permission(Item item, MemberQuestion question) {
         UUID initiative = item.initiative();
         boolean directs = initiative != null
                 && currentActor.person().equals(initiatives.get(initiative).director());
-        return Leave.given()
+        return Permission.granted()
                 .unless(!directs, () -> new NotAllowed("problem.director-answers"))
                 .unless(question.answer() != null, () -> StateMoved.slip("problem.question-answered"));
     }
@@ -54,7 +54,7 @@ public class AnswerQuestion {
     public void execute(UUID id, String answer) {
         MemberQuestion question = table.lock(id).orElseThrow(() -> new NotFound("problem.question-not-found"));
         Item item = access.item(question.item());
-        leave(item, question).orRefuse();
+        permission(item, question).require();
         Instant now = clock.instant();
         table.answer(id, currentActor.person(), now, answer);
         trail.record(AskDirector.entry(item, "council.question-answered", question)

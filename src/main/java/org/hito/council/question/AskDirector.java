@@ -10,7 +10,7 @@ import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundAct;
 import org.hito.council.round.RoundStanding;
 import org.hito.council.round.RoundStandings;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -37,7 +37,7 @@ public class AskDirector implements RoundAct {
     }
 
     @Override
-    public Leave leave(Round round, RoundStanding reader) {
+    public Permission permission(Round round, RoundStanding reader) {
         return reader.beforeVoting(round)
                 .unless(round.item().initiative() == null, () -> new StateMoved("problem.nobody-answers"));
     }
@@ -46,7 +46,7 @@ public class AskDirector implements RoundAct {
     public UUID execute(UUID id, String text) {
         Round round = access.lock(id);
         RoundStanding reader = standings.of(round);
-        leave(round, reader).orRefuse();
+        permission(round, reader).require();
         Item item = round.item();
         MemberQuestion question =
                 new MemberQuestion(UUID.randomUUID(), item.id(), reader.person(), reader.now(), text, null, null, null);

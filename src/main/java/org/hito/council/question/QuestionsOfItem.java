@@ -66,7 +66,7 @@ public class QuestionsOfItem {
                         it.answeredBy() == null ? null : name(it.answeredBy(), names),
                         it.answeredAt(),
                         it.answer(),
-                        answer.leave(item, it).isGiven() ? List.of("answer") : List.of()))
+                        answer.permission(item, it).isGranted() ? List.of("answer") : List.of()))
                 .toList();
     }
 

@@ -3,7 +3,7 @@ package org.hito.council.round;
 import java.time.LocalDate;
 import java.util.UUID;
 import org.hito.council.item.Item;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
@@ -42,7 +42,7 @@ public class AdjournRound implements RoundAct {
     }
 
     @Override
-    public Leave leave(Round round, RoundStanding reader) {
+    public Permission permission(Round round, RoundStanding reader) {
         return reader.asChair(round).unless(round.isOver(reader.now()), () -> new StateMoved("problem.round-over"));
     }
 
@@ -51,7 +51,7 @@ public class AdjournRound implements RoundAct {
     public void execute(UUID id, String grounds, @Nullable LocalDate until) {
         Round round = access.lock(id);
         RoundStanding reader = standings.of(round);
-        leave(round, reader).orRefuse();
+        permission(round, reader).require();
         round.adjourn(grounds, until, reader.now());
         writer.end(round);
         trail.adjourned(round, null);

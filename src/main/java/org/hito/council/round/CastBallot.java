@@ -7,8 +7,8 @@ import org.hito.council.item.Item;
 import org.hito.council.round.Ballot.Way;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.Vote;
-import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
@@ -98,11 +98,11 @@ public class CastBallot implements RoundAct {
 
     /** At a session only from the room, which is asked last. */
     @Override
-    public Leave leave(Round round, RoundStanding reader) {
+    public Permission permission(Round round, RoundStanding reader) {
         UUID person = reader.person();
-        Leave leave = reader.worked(round, round.takesBallotOf(person, reader.now()));
-        return leave.unless(
-                leave.isGiven()
+        Permission permission = reader.worked(round, round.takesBallotOf(person, reader.now()));
+        return permission.unless(
+                permission.isGranted()
                         && round.call().inSession()
                         && !session.isPresent(
                                 round.id(), round.seatFor(person).orElseThrow().seat(), person),
@@ -129,7 +129,7 @@ public class CastBallot implements RoundAct {
 
     private Round.Cast cast(Round round, Said said) {
         RoundStanding reader = standings.of(round);
-        leave(round, reader).orRefuse();
+        permission(round, reader).require();
         Round.Cast cast = round.cast(reader.person(), said, Way.OWN, reader.now());
         if (round.secret()) {
             writer.putInSecret(round, cast.seat(), said, reader.now());

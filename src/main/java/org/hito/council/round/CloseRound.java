@@ -4,8 +4,8 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.UUID;
 import org.hito.council.rule.Outcome;
-import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -58,7 +58,7 @@ public class CloseRound implements RoundAct {
     }
 
     @Override
-    public Leave leave(Round round, RoundStanding reader) {
+    public Permission permission(Round round, RoundStanding reader) {
         return reader.asChair(round)
                 .unless(round.secret() && !round.call().inSession(), () -> new StateMoved("problem.secret-vote-runs"));
     }
@@ -67,7 +67,7 @@ public class CloseRound implements RoundAct {
     @Transactional
     public Ended byChair(UUID id, @Nullable String grounds) {
         Round round = access.lock(id);
-        leave(round, standings.of(round)).orRefuse();
+        permission(round, standings.of(round)).require();
         endRound.close(round, EndedBy.CHAIR, grounds, clock.instant());
         token.roundClosed(round.item().id());
         return ended(round);

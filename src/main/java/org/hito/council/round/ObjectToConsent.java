@@ -1,7 +1,7 @@
 package org.hito.council.round;
 
 import java.util.UUID;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -28,11 +28,11 @@ public class ObjectToConsent implements RoundAct {
     }
 
     @Override
-    public Leave leave(Round round, RoundStanding reader) {
-        Leave voter = reader.asVoter(round)
+    public Permission permission(Round round, RoundStanding reader) {
+        Permission voter = reader.asVoter(round)
                 .unless(round.consentUntil() == null, () -> new StateMoved("problem.consent-not-asked"));
         return voter.unless(
-                voter.isGiven()
+                voter.isGranted()
                         && !session.isPresent(
                                 round.id(),
                                 round.seatFor(reader.person()).orElseThrow().seat(),
@@ -44,7 +44,7 @@ public class ObjectToConsent implements RoundAct {
     public void execute(UUID id) {
         Round round = access.lock(id);
         RoundStanding reader = standings.of(round);
-        leave(round, reader).orRefuse();
+        permission(round, reader).require();
         consent.refuse(round, round.seatFor(reader.person()).orElseThrow());
     }
 }

@@ -4,7 +4,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Vote;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -30,8 +30,8 @@ public class ProposeConsent implements RoundAct {
 
     /** Never where somebody has voted otherwise already, nor where those who are there are too few to approve it. */
     @Override
-    public Leave leave(Round round, RoundStanding reader) {
-        Leave chair = reader.asChair(round)
+    public Permission permission(Round round, RoundStanding reader) {
+        Permission chair = reader.asChair(round)
                 .unless(!round.call().inSession(), () -> new StateMoved("problem.consent-in-session"))
                 .unless(round.item().choice() != null, () -> new StateMoved("problem.asks-to-choose"))
                 .unless(round.secret(), () -> new StateMoved("problem.secret-vote"))
@@ -43,7 +43,7 @@ public class ProposeConsent implements RoundAct {
                                 .anyMatch(it -> it.vote() != Vote.APPROVE),
                         () -> new StateMoved("problem.consent-opposed"));
         return chair.unless(
-                chair.isGiven() && round.ifSilentAgree().outcome() != Outcome.APPROVED,
+                chair.isGranted() && round.ifSilentAgree().outcome() != Outcome.APPROVED,
                 () -> new StateMoved("problem.consent-too-few"));
     }
 
@@ -51,7 +51,7 @@ public class ProposeConsent implements RoundAct {
     public void execute(UUID id) {
         Round round = access.lock(id);
         RoundStanding reader = standings.of(round);
-        leave(round, reader).orRefuse();
+        permission(round, reader).require();
         consent.ask(round, reader.now());
     }
 }

@@ -1,8 +1,8 @@
 package org.hito.council.round;
 
 import java.util.UUID;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -31,7 +31,7 @@ public class Recuse implements RoundAct {
     }
 
     @Override
-    public Leave leave(Round round, RoundStanding reader) {
+    public Permission permission(Round round, RoundStanding reader) {
         return reader.asVoter(round)
                 .unless(
                         round.seatOf(reader.person()).isEmpty(),
@@ -42,7 +42,7 @@ public class Recuse implements RoundAct {
     public void execute(UUID id, @Nullable String grounds) {
         Round round = access.lock(id);
         RoundStanding reader = standings.of(round);
-        leave(round, reader).orRefuse();
+        permission(round, reader).require();
         RollSeat.Recusal recusal = new RollSeat.Recusal(RecusalKind.DECLARED, grounds, reader.now());
         RollSeat seat = round.put(round.seatOf(reader.person()).orElseThrow().recused(recusal));
         writer.recuse(round, seat, recusal);

@@ -5,7 +5,7 @@ import org.hito.council.body.Bodies;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -38,14 +38,14 @@ public class ReopenDecision implements RoundAct {
     }
 
     @Override
-    public Leave leave(Round round, RoundStanding reader) {
+    public Permission permission(Round round, RoundStanding reader) {
         Item item = round.item();
-        Leave leave = reader.asChairToday(round)
+        Permission permission = reader.asChairToday(round)
                 .unless(item.kind() == ItemKind.YEAR, () -> new StateMoved("problem.year-not-reopened-here"))
                 .unless(item.kind() != ItemKind.STRATEGIC, () -> new StateMoved("problem.milestone-not-reopened-here"))
                 .unless(round.end().status() != RoundStatus.CLOSED, () -> new StateMoved("problem.not-decided"));
-        return leave.unless(
-                leave.isGiven() && reader.successions().later().containsKey(item.id()),
+        return permission.unless(
+                permission.isGranted() && reader.successions().later().containsKey(item.id()),
                 () -> StateMoved.slip("problem.already-superseded"));
     }
 
@@ -54,7 +54,7 @@ public class ReopenDecision implements RoundAct {
     public UUID execute(UUID id, String grounds) {
         Round round = access.lock(id);
         Item item = round.item();
-        leave(round, standings.of(round)).orRefuse();
+        permission(round, standings.of(round)).require();
         UUID again = putToVote.execute(new Question(
                 item.body(),
                 item.kind(),

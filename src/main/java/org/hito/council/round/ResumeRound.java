@@ -1,7 +1,7 @@
 package org.hito.council.round;
 
 import java.util.UUID;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -29,18 +29,18 @@ public class ResumeRound implements RoundAct {
 
     /** The agenda is asked last, and of those rounds only that nothing else hinders. */
     @Override
-    public Leave leave(Round round, RoundStanding reader) {
-        Leave leave =
+    public Permission permission(Round round, RoundStanding reader) {
+        Permission permission =
                 reader.asChairToday(round).unless(!round.held(), () -> new StateMoved("problem.round-not-adjourned"));
-        return leave.unless(
-                leave.isGiven() && session.isOnAgenda(round.item().id()),
+        return permission.unless(
+                permission.isGranted() && session.isOnAgenda(round.item().id()),
                 () -> new StateMoved("problem.item-on-agenda"));
     }
 
     @Transactional
     public void execute(UUID id) {
         Round round = access.lock(id);
-        leave(round, standings.of(round)).orRefuse();
+        permission(round, standings.of(round)).require();
         if (!token.roundResumed(round.item().id())) {
             throw new StateMoved("problem.round-not-adjourned");
         }

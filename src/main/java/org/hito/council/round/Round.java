@@ -27,8 +27,8 @@ import org.hito.council.rule.SecretCount;
 import org.hito.council.rule.Tally;
 import org.hito.council.rule.TallyPolicy;
 import org.hito.council.rule.Vote;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 
@@ -107,7 +107,7 @@ public final class Round {
 
     /** Puts the ballot of the seat that this person holds or stands in for. */
     Cast cast(UUID person, Said said, Way way, Instant now) {
-        takesBallotOf(person, now).orRefuse();
+        takesBallotOf(person, now).require();
         said.mustAnswer(item().choice());
         RollSeat seat = seatFor(person).orElseThrow();
         if (secret()) {
@@ -132,7 +132,7 @@ public final class Round {
     }
 
     /** Leave to vote: of holder and substitute, the first who does is the one who may change the ballot. */
-    Leave takesBallotOf(UUID person, Instant now) {
+    Permission takesBallotOf(UUID person, Instant now) {
         return hears(person, now)
                 .unless(
                         seatFor(person)
@@ -143,19 +143,19 @@ public final class Round {
     }
 
     /** Leave to prepare the vote for such a seat: also while the item waits to be taken up again, at a session for instance. */
-    Leave prepares(UUID person, Instant now) {
+    Permission prepares(UUID person, Instant now) {
         return held() ? seated(person) : hears(person, now);
     }
 
-    private Leave seated(UUID person) {
+    private Permission seated(UUID person) {
         Optional<RollSeat> seat = seatFor(person);
-        return Leave.given()
+        return Permission.granted()
                 .unless(seat.isEmpty(), () -> new NotAllowed("problem.not-your-seat"))
                 .unless(seat.filter(RollSeat::recused).isPresent(), () -> new NotAllowed("problem.recused"));
     }
 
     /** Leave to speak for a seat that one holds or stands in for: one that may vote, while ballots are taken. */
-    Leave hears(UUID person, Instant now) {
+    Permission hears(UUID person, Instant now) {
         return seated(person)
                 .unless(!open(), () -> new StateMoved("problem.round-closed"))
                 .unless(isOver(now), () -> new StateMoved("problem.round-over"));

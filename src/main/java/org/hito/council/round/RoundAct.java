@@ -2,7 +2,7 @@ package org.hito.council.round;
 
 import java.util.Set;
 import java.util.UUID;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 
 /**
  * Something that a person does about a round. The class that does it also says who may do it now; what page and interface offer
@@ -13,7 +13,7 @@ public interface RoundAct {
     /** As the interface lists it among what one may do. */
     String name();
 
-    Leave leave(Round round, RoundStanding reader);
+    Permission permission(Round round, RoundStanding reader);
 
     /** Seats or claims to which it may be done, for an act that is done to one of them. */
     default Set<UUID> on(Round round, RoundStanding reader) {

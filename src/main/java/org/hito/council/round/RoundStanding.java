@@ -8,8 +8,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.hito.council.item.Successions;
 import org.hito.initiative.InitiativeStatus;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -77,41 +77,41 @@ public final class RoundStanding {
     }
 
     /** Leave to speak for a seat that one holds or stands in for. */
-    public Leave asVoter(Round round) {
+    public Permission asVoter(Round round) {
         return worked(round, round.hears(person, now));
     }
 
     /** Leave to prepare the vote for such a seat, also while the item waits to be taken up again. */
-    public Leave beforeVoting(Round round) {
+    public Permission beforeVoting(Round round) {
         return worked(round, round.prepares(person, now));
     }
 
     /** Leave to end an open round, for whoever chaired as it opened. */
-    public Leave asChair(Round round) {
+    public Permission asChair(Round round) {
         return worked(
                 round,
-                Leave.given()
+                Permission.granted()
                         .unless(!round.isChairedBy(person), () -> new NotAllowed("problem.not-the-chair"))
                         .unless(!round.open(), () -> new StateMoved("problem.round-closed")));
     }
 
     /** A round that is over is in the hands of whoever chairs its body today and is not recused from its item. */
-    Leave asChairToday(Round round) {
+    Permission asChairToday(Round round) {
         boolean chairs = chaired.obtain().contains(round.item().body());
         return worked(
                 round,
-                Leave.given()
+                Permission.granted()
                         .unless(!chairs, () -> new NotAllowed("problem.not-the-chair"))
                         .unless(chairs && isRecused(round), () -> new NotAllowed("problem.recused")));
     }
 
     /** Votes rest while the initiative is on hold, and end with it. */
-    Leave worked(Round round, Leave leave) {
+    Permission worked(Round round, Permission permission) {
         UUID initiative = round.item().initiative();
-        InitiativeStatus status = initiative == null || !leave.isGiven()
+        InitiativeStatus status = initiative == null || !permission.isGranted()
                 ? null
                 : initiatives.obtain().get(initiative);
-        return status == null ? leave : status.work();
+        return status == null ? permission : status.work();
     }
 
     private boolean isRecused(Round round) {

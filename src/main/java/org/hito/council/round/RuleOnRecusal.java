@@ -4,9 +4,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -38,23 +38,23 @@ public class RuleOnRecusal implements RoundAct {
     }
 
     @Override
-    public Leave leave(Round round, RoundStanding reader) {
-        return Leave.given().unless(on(round, reader).isEmpty(), () -> new NotAllowed("problem.not-the-one-who-rules"));
+    public Permission permission(Round round, RoundStanding reader) {
+        return Permission.granted().unless(on(round, reader).isEmpty(), () -> new NotAllowed("problem.not-the-one-who-rules"));
     }
 
     @Override
     public Set<UUID> on(Round round, RoundStanding reader) {
         return claims(round)
-                .filter(it -> ruling(it, round, reader).isGiven())
+                .filter(it -> ruling(it, round, reader).isGranted())
                 .map(it -> it.claim().id())
                 .collect(Collectors.toSet());
     }
 
-    private static Leave ruling(Claimed it, Round round, RoundStanding reader) {
+    private static Permission ruling(Claimed it, Round round, RoundStanding reader) {
         boolean rules = Rulers.on(round, it.seat(), it.claim().claimedBy())
                 .filter(reader.person()::equals)
                 .isPresent();
-        return (rules ? reader.asVoter(round) : Leave.given())
+        return (rules ? reader.asVoter(round) : Permission.granted())
                 .unless(!rules, () -> new NotAllowed("problem.not-the-one-who-rules"))
                 .unless(!it.claim().open() || it.seat().recused(), () -> StateMoved.slip("problem.claim-ruled"));
     }
@@ -71,7 +71,7 @@ public class RuleOnRecusal implements RoundAct {
                 .filter(it -> it.claim().id().equals(claimId))
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.claim-not-found"));
-        ruling(claimed, round, reader).orRefuse();
+        ruling(claimed, round, reader).require();
         RecusalClaim.Ruling ruling = new RecusalClaim.Ruling(upheld, reader.person(), reasons, reader.now());
         RecusalClaim claim = claimed.claim().ruled(ruling);
         RollSeat seat = round.put(claimed.seat().ruled(claim));

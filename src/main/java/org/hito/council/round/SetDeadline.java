@@ -6,8 +6,8 @@ import java.time.LocalDate;
 import java.util.UUID;
 import org.hito.council.rule.CouncilRule;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.WorkingDays;
 import org.hito.platform.web.Moments;
@@ -62,7 +62,7 @@ public class SetDeadline implements RoundAct {
     }
 
     @Override
-    public Leave leave(Round round, RoundStanding reader) {
+    public Permission permission(Round round, RoundStanding reader) {
         return reader.asChair(round)
                 .unless(round.isOver(reader.now()), () -> new StateMoved("problem.round-over"))
                 .unless(round.call().inSession(), () -> new StateMoved("problem.round-at-session"));
@@ -72,7 +72,7 @@ public class SetDeadline implements RoundAct {
     public void execute(UUID id, Instant deadline) {
         Round round = access.lock(id);
         RoundStanding reader = standings.of(round);
-        leave(round, reader).and(within(round, deadline, reader.now())).orRefuse();
+        permission(round, reader).and(within(round, deadline, reader.now())).require();
         move(round, deadline);
     }
 
@@ -81,14 +81,14 @@ public class SetDeadline implements RoundAct {
     public void ofLeftOut(UUID item, Instant deadline) {
         Round round = rounds.lockLast(item).orElseThrow(() -> new NotFound("problem.round-not-found"));
         if (round.open()) {
-            within(round, deadline, clock.instant()).orRefuse();
+            within(round, deadline, clock.instant()).require();
             move(round, deadline);
         }
     }
 
-    private Leave within(Round round, Instant deadline, Instant now) {
+    private Permission within(Round round, Instant deadline, Instant now) {
         Instant latest = latest(round);
-        return Leave.given()
+        return Permission.granted()
                 .unless(
                         !deadline.isAfter(calendar.endOf(calendar.dayOf(now))),
                         () -> StateMoved.slip("problem.deadline-today"))

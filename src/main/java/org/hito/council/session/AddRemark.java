@@ -3,8 +3,8 @@ package org.hito.council.session;
 import java.time.Clock;
 import java.util.UUID;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -28,10 +28,10 @@ public class AddRemark {
     }
 
     /** Of whoever runs it or sits there. */
-    public Leave leave(Session session, SessionStanding standing) {
+    public Permission permission(Session session, SessionStanding standing) {
         boolean sits = session.seats().stream()
                 .anyMatch(it -> it.present() && standing.person().equals(it.person()));
-        return Leave.given()
+        return Permission.granted()
                 .unless(!sits && !standing.runs(), () -> new NotAllowed("problem.not-at-the-session"))
                 .unless(
                         session.status() != SessionStatus.OPEN,
@@ -41,7 +41,7 @@ public class AddRemark {
     @Transactional
     public void execute(UUID id, String text) {
         Session session = access.lock(id);
-        leave(session, access.standing(session)).orRefuse();
+        permission(session, access.standing(session)).require();
         SessionRemark remark = new SessionRemark(currentActor.person(), clock.instant(), text);
         writer.remark(id, remark);
         trail.remarked(session, remark);

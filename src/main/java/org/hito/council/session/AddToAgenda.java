@@ -8,7 +8,7 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.item.Item;
 import org.hito.council.session.ConveneSession.Plan.Other;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
@@ -52,10 +52,10 @@ public class AddToAgenda {
         this.events = events;
     }
 
-    public Leave leave(Session session, SessionStanding standing) {
-        Leave running = standing.running(session, Set.of(SessionStatus.CONVENED));
-        return running.isGiven()
-                ? noticePeriod.leave(bodies.get(session.body()).rule(), session.planned(), standing.chairs())
+    public Permission permission(Session session, SessionStanding standing) {
+        Permission running = standing.running(session, Set.of(SessionStatus.CONVENED));
+        return running.isGranted()
+                ? noticePeriod.permission(bodies.get(session.body()).rule(), session.planned(), standing.chairs())
                 : running;
     }
 
@@ -67,7 +67,7 @@ public class AddToAgenda {
     public void execute(UUID id, List<UUID> items, List<Other> others, @Nullable String urgency) {
         Session session = access.lock(id);
         SessionStanding standing = access.standing(session);
-        leave(session, standing).orRefuse();
+        permission(session, standing).require();
         Body body = bodies.get(session.body());
         noticePeriod.mustBeKept(body.rule(), session.planned(), standing.chairs(), urgency);
         List<UUID> asked = points.asked(session.body(), session.secretary(), items);

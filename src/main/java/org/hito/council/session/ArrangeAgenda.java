@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.council.round.AgendaItems;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -40,7 +40,7 @@ public class ArrangeAgenda {
     }
 
     /** Until the session ends, between two points. */
-    public Leave leave(Session session, SessionStanding standing) {
+    public Permission permission(Session session, SessionStanding standing) {
         return standing.running(session, Set.of(SessionStatus.CONVENED, SessionStatus.OPEN))
                 .unless(
                         session.openPoint().isPresent(),
@@ -53,7 +53,7 @@ public class ArrangeAgenda {
     @Transactional
     public void execute(UUID id, List<Wanted> wanted) {
         Session session = access.lock(id);
-        leave(session, access.standing(session)).orRefuse();
+        permission(session, access.standing(session)).require();
         Set<Integer> numbers =
                 session.agenda().stream().map(AgendaPoint::number).collect(Collectors.toSet());
         Set<Integer> named = new HashSet<>();

@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.council.round.AgendaItems;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.workflow.task.Notices;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -54,14 +54,14 @@ public class CancelSession {
         this.clock = clock;
     }
 
-    public Leave leave(Session session, SessionStanding standing) {
+    public Permission permission(Session session, SessionStanding standing) {
         return standing.running(session, Set.of(SessionStatus.CONVENED));
     }
 
     @Transactional
     public void execute(UUID id, String grounds) {
         Session session = access.lock(id);
-        leave(session, access.standing(session)).orRefuse();
+        permission(session, access.standing(session)).require();
         Instant now = clock.instant();
         writer.end(id, SessionStatus.CANCELLED, currentActor.person(), grounds, now);
         trail.cancelled(session, grounds, now);

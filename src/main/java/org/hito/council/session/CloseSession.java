@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.council.round.AgendaItems;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.workflow.task.Notices;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -60,16 +60,16 @@ public class CloseSession {
     }
 
     /** The point that is open is counted with it, by whoever may. */
-    public Leave leave(Session session, SessionStanding standing) {
-        Leave running = running(session, standing);
-        return running.isGiven()
+    public Permission permission(Session session, SessionStanding standing) {
+        Permission running = running(session, standing);
+        return running.isGranted()
                 ? session.openPoint()
-                        .map(it -> countPoint.leave(session, it, standing))
+                        .map(it -> countPoint.permission(session, it, standing))
                         .orElse(running)
                 : running;
     }
 
-    private static Leave running(Session session, SessionStanding standing) {
+    private static Permission running(Session session, SessionStanding standing) {
         return standing.running(session, Set.of(SessionStatus.OPEN));
     }
 
@@ -87,13 +87,13 @@ public class CloseSession {
 
     private void close(UUID id) {
         Session found = access.lock(id);
-        running(found, access.standing(found)).orRefuse();
+        running(found, access.standing(found)).require();
         items.lock(Stream.concat(found.openPoint().stream(), found.waiting().stream())
                 .map(AgendaPoint::item)
                 .toList());
         // a ballot that was on its way has settled the open point meanwhile, or finds it closed
         Session session = table.get(id);
-        leave(session, access.standing(session)).orRefuse();
+        permission(session, access.standing(session)).require();
         List<AgendaPoint> waiting = session.waiting();
         session.openPoint().ifPresent(it -> countPoint.count(session, it));
         waiting.forEach(it -> writer.leftOut(id, it.number(), null));

@@ -6,8 +6,8 @@ import org.hito.council.round.AgendaItems;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.SessionRounds;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -42,9 +42,9 @@ public class CountPoint {
     }
 
     /** The chair may at any time, unless the vote is secret; the secretary once everybody voted and no hand is objected to. */
-    public Leave leave(Session session, AgendaPoint point, SessionStanding standing) {
+    public Permission permission(Session session, AgendaPoint point, SessionStanding standing) {
         Round round = standing.voting();
-        Leave voting = standing.during(session, point)
+        Permission voting = standing.during(session, point)
                 .unless(
                         round != null && round.secret() && !complete(round),
                         () -> new StateMoved("problem.secret-votes-missing"));
@@ -63,7 +63,7 @@ public class CountPoint {
         if (point.round() != null) {
             rounds.lock(point.round());
         }
-        leave(session, point, access.standing(session)).orRefuse();
+        permission(session, point, access.standing(session)).require();
         count(session, point);
     }
 

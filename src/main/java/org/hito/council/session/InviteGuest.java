@@ -2,8 +2,8 @@ package org.hito.council.session;
 
 import java.util.Set;
 import java.util.UUID;
-import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -23,7 +23,7 @@ public class InviteGuest {
     }
 
     /** Until the point is over: guests may turn up unannounced. */
-    public Leave leave(Session session, AgendaPoint point, SessionStanding standing) {
+    public Permission permission(Session session, AgendaPoint point, SessionStanding standing) {
         return standing.running(session, Set.of(SessionStatus.CONVENED, SessionStatus.OPEN))
                 .unless(
                         point.status() != AgendaStatus.WAITING && !point.open(),
@@ -34,7 +34,7 @@ public class InviteGuest {
     public void execute(UUID id, int number, String name) {
         Session session = access.lock(id);
         AgendaPoint point = session.point(number);
-        leave(session, point, access.standing(session)).orRefuse();
+        permission(session, point, access.standing(session)).require();
         attendants.invite(id, number, name);
         trail.guest(session, point, name, "council.guest-invited");
     }
@@ -47,7 +47,7 @@ public class InviteGuest {
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.guest-not-found"));
         AgendaPoint point = session.point(guest.number());
-        leave(session, point, access.standing(session)).orRefuse();
+        permission(session, point, access.standing(session)).require();
         attendants.disinvite(guest);
         trail.guest(session, point, guest.name(), "council.guest-removed");
     }

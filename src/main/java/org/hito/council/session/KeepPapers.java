@@ -5,8 +5,8 @@ import java.util.UUID;
 import org.hito.council.item.Paper;
 import org.hito.council.round.AgendaItems;
 import org.hito.council.round.RoundAccess;
-import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.core.io.InputStreamSource;
 import org.springframework.stereotype.Component;
@@ -30,7 +30,7 @@ public class KeepPapers {
         this.rounds = rounds;
     }
 
-    public Leave leave(Session session, AgendaPoint point, SessionStanding standing) {
+    public Permission permission(Session session, AgendaPoint point, SessionStanding standing) {
         return standing.running(session, Set.of(SessionStatus.CONVENED, SessionStatus.OPEN))
                 .unless(
                         point.status() != AgendaStatus.WAITING,
@@ -41,7 +41,7 @@ public class KeepPapers {
     public void add(UUID id, int number, String fileName, InputStreamSource content) {
         Session session = access.lock(id);
         AgendaPoint point = session.point(number);
-        leave(session, point, access.standing(session)).orRefuse();
+        permission(session, point, access.standing(session)).require();
         AgendaPaper paper = papers.add(point.item(), fileName, content);
         items.addPaper(point.item(), new Paper(paper.name(), href(id, paper), paper.sha256()));
         trail.paper(session, point, paper, "council.paper-added");
@@ -52,7 +52,7 @@ public class KeepPapers {
         Session session = access.lock(id);
         AgendaPaper paper = of(session, paperId);
         AgendaPoint point = point(session, paper);
-        leave(session, point, access.standing(session)).orRefuse();
+        permission(session, point, access.standing(session)).require();
         papers.remove(paper);
         items.removePaper(point.item(), href(id, paper));
         trail.paper(session, point, paper, "council.paper-removed");

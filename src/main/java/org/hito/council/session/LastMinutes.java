@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 
 /** Minutes that a body can approve itself, as first point of a session; implemented by the room that owns that. */
 public interface LastMinutes {
@@ -29,7 +29,7 @@ public interface LastMinutes {
     List<UUID> asked(UUID body, UUID secretary, List<UUID> ids);
 
     /** Leave for the body to vote on the item now, which those who comment on its minutes have to have ended; given for any other item. */
-    Leave vote(UUID item);
+    Permission vote(UUID item);
 
     /** Of these items, the ones that ask to approve minutes. */
     Set<UUID> among(Collection<UUID> items);

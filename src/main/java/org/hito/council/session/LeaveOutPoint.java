@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.council.round.AgendaItems;
 import org.hito.council.round.SetDeadline;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +53,7 @@ public class LeaveOutPoint {
     }
 
     /** Before the session begins, something is left on its agenda. */
-    public Leave leave(Session session, AgendaPoint point, SessionStanding standing) {
+    public Permission permission(Session session, AgendaPoint point, SessionStanding standing) {
         return standing.before(session, point, Set.of(SessionStatus.CONVENED, SessionStatus.OPEN))
                 .unless(
                         session.status() == SessionStatus.CONVENED
@@ -83,7 +83,7 @@ public class LeaveOutPoint {
     private boolean leaveOut(UUID id, int number, String grounds, boolean writtenVote, @Nullable Instant closes) {
         Session session = access.lock(id);
         AgendaPoint point = session.point(number);
-        leave(session, point, access.standing(session)).orRefuse();
+        permission(session, point, access.standing(session)).require();
         boolean on = session.status() == SessionStatus.OPEN;
         boolean asked = writtenVote && !point.onlyInSession();
         writer.leftOut(id, number, grounds);

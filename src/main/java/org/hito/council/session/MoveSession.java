@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.web.Moments;
 import org.hito.workflow.task.Notices;
@@ -61,7 +61,7 @@ public class MoveSession {
         this.events = events;
     }
 
-    public Leave leave(Session session, SessionStanding standing) {
+    public Permission permission(Session session, SessionStanding standing) {
         return standing.running(session, Set.of(SessionStatus.CONVENED));
     }
 
@@ -70,9 +70,9 @@ public class MoveSession {
     public void execute(UUID id, Instant planned, @Nullable String urgency) {
         Session before = access.lock(id);
         SessionStanding standing = access.standing(before);
-        leave(before, standing)
+        permission(before, standing)
                 .unless(planned.equals(before.planned()), () -> StateMoved.slip("problem.session-not-moved"))
-                .orRefuse();
+                .require();
         Body body = bodies.get(before.body());
         noticePeriod.mustBeKept(body.rule(), planned, standing.chairs(), urgency);
         String notice = words.movedNotice(before.notice(), moments.moment(before.planned()));

@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.time.LocalDate;
 import org.hito.council.rule.CouncilRule;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.WorkingDays;
 import org.hito.platform.web.Moments;
@@ -38,9 +38,9 @@ public class NoticePeriod {
      *
      * @param chairs the acting person holds the chair
      */
-    public Leave leave(CouncilRule rule, Instant planned, boolean chairs) {
+    public Permission permission(CouncilRule rule, Instant planned, boolean chairs) {
         boolean late = isLate(rule, planned);
-        return Leave.given()
+        return Permission.granted()
                 .unless(
                         calendar.dayOf(planned).isBefore(calendar.today()),
                         () -> StateMoved.slip("problem.session-past"))
@@ -52,11 +52,11 @@ public class NoticePeriod {
 
     /** The same, with the grounds that a shorter notice takes. */
     public void mustBeKept(CouncilRule rule, Instant planned, boolean chairs, @Nullable String urgency) {
-        leave(rule, planned, chairs)
+        permission(rule, planned, chairs)
                 .unless(
                         isLate(rule, planned) && (urgency == null || urgency.isBlank()),
                         () -> new StateMoved("problem.short-notice-grounds", moments.day(earliest(rule))))
-                .orRefuse();
+                .require();
     }
 
     public boolean isLate(CouncilRule rule, Instant planned) {

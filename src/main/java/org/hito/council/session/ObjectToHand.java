@@ -4,8 +4,8 @@ import java.time.Clock;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -30,9 +30,9 @@ public class ObjectToHand {
     }
 
     /** Of whoever holds the seat or stands in for it. */
-    public Leave leave(Session session, AgendaPoint point, SessionStanding standing) {
+    public Permission permission(Session session, AgendaPoint point, SessionStanding standing) {
         Optional<UUID> seat = session.seatFor(standing.person()).map(SessionSeat::seat);
-        return Leave.given()
+        return Permission.granted()
                 .unless(seat.isEmpty(), () -> new NotAllowed("problem.not-your-seat"))
                 .unless(
                         session.status() != SessionStatus.OPEN,
@@ -47,7 +47,7 @@ public class ObjectToHand {
     public void execute(UUID id, int number, String objection) {
         Session session = access.lock(id);
         AgendaPoint point = session.point(number);
-        leave(session, point, access.standing(session)).orRefuse();
+        permission(session, point, access.standing(session)).require();
         SessionSeat seat = session.seatFor(currentActor.person()).orElseThrow();
         writer.objected(id, number, seat.seat(), objection, clock.instant());
         trail.objected(session, point, seat, objection);

@@ -9,7 +9,7 @@ import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundStanding;
 import org.hito.council.round.RoundStandings;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -30,7 +30,7 @@ public class ObjectToVote {
         this.trail = trail;
     }
 
-    Leave leave(Round round, RoundStanding reader) {
+    Permission permission(Round round, RoundStanding reader) {
         return reader.asVoter(round)
                 .unless(mine(round, reader.person()).isEmpty(), () -> new StateMoved("problem.no-phoned-vote"));
     }
@@ -39,7 +39,7 @@ public class ObjectToVote {
     public void execute(UUID id, String objection) {
         Round round = access.lock(id);
         RoundStanding reader = standings.of(round);
-        leave(round, reader).orRefuse();
+        permission(round, reader).require();
         PhonedVote vote = mine(round, reader.person()).orElseThrow();
         votes.object(id, vote.seat(), objection, reader.now());
         trail.phone(round, round.seatFor(reader.person()).orElseThrow(), "council.vote-phoned-objected", objection);

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.hito.council.round.Round;
 import org.hito.council.round.SessionRounds;
 import org.hito.council.rule.Tally;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -40,9 +40,9 @@ public class OpenPoint {
         this.lastMinutes = lastMinutes;
     }
 
-    public Leave leave(Session session, AgendaPoint point, SessionStanding standing) {
-        Leave own = standing.atWork(standing.before(session, point, Set.of(SessionStatus.OPEN)), point);
-        return own.isGiven() && !point.heard() ? lastMinutes.vote(point.item()) : own;
+    public Permission permission(Session session, AgendaPoint point, SessionStanding standing) {
+        Permission own = standing.atWork(standing.before(session, point, Set.of(SessionStatus.OPEN)), point);
+        return own.isGranted() && !point.heard() ? lastMinutes.vote(point.item()) : own;
     }
 
     @Transactional
@@ -61,7 +61,7 @@ public class OpenPoint {
     private void open(UUID id, int number) {
         Session session = access.lock(id);
         AgendaPoint point = session.point(number);
-        leave(session, point, access.standing(session)).orRefuse();
+        permission(session, point, access.standing(session)).require();
         rounds.mustWait(point.item());
         if (point.heard()) {
             int there = session.sitting().size();

@@ -87,7 +87,7 @@ public class PhonedVotesOfRound {
                 name(vote.writtenBy(), names),
                 vote.at(),
                 vote.objection() != null,
-                mine && object.leave(round, reader).isGiven() ? List.of("object") : List.of());
+                mine && object.permission(round, reader).isGranted() ? List.of("object") : List.of());
     }
 
     private static String name(UUID person, Map<UUID, PersonView> names) {

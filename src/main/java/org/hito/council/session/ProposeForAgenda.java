@@ -17,8 +17,8 @@ import org.hito.council.round.RoundAccess;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -88,9 +88,9 @@ public class ProposeForAgenda {
     }
 
     /** For whoever sees the matter. */
-    public Leave leave(Item item, Standing standing) {
+    public Permission permission(Item item, Standing standing) {
         boolean waits = standing.waiting().stream().anyMatch(it -> it.id().equals(item.id()));
-        return Leave.given()
+        return Permission.granted()
                 .unless(!waits, () -> new StateMoved("problem.item-not-waiting"))
                 .unless(
                         item.initiative() == null || !standing.led().contains(item.initiative()),
@@ -101,7 +101,7 @@ public class ProposeForAgenda {
     @Transactional
     public void execute(UUID id) {
         Item item = access.item(id);
-        leave(item, standing(item.body())).orRefuse();
+        permission(item, standing(item.body())).require();
         if (!proposals.add(id, currentActor.person(), clock.instant())) {
             throw StateMoved.slip("problem.item-proposed");
         }

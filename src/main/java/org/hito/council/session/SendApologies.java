@@ -3,8 +3,8 @@ package org.hito.council.session;
 import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Seat;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -27,8 +27,8 @@ public class SendApologies {
     }
 
     /** Until it begins. */
-    public Leave leave(Session session, SessionStanding standing) {
-        return Leave.given()
+    public Permission permission(Session session, SessionStanding standing) {
+        return Permission.granted()
                 .unless(seat(session, standing.person()) == null, () -> new NotAllowed("problem.not-your-seat"))
                 .unless(
                         session.status() != SessionStatus.CONVENED,
@@ -40,7 +40,7 @@ public class SendApologies {
     public void execute(UUID id, boolean comes, @Nullable String grounds) {
         Session session = access.lock(id);
         SessionStanding standing = access.standing(session);
-        leave(session, standing).orRefuse();
+        permission(session, standing).require();
         Seat seat = seat(session, standing.person());
         if (seat == null) {
             return;

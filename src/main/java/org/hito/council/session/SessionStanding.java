@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.council.round.Round;
 import org.hito.initiative.InitiativeStatus;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +32,8 @@ public record SessionStanding(
     }
 
     /** Leave to run the session, as long as it stands in one of these ways. */
-    Leave running(Session session, Set<SessionStatus> wanted) {
-        return Leave.given()
+    Permission running(Session session, Set<SessionStatus> wanted) {
+        return Permission.granted()
                 .unless(!runs(), () -> new NotAllowed("problem.not-running-the-session"))
                 .unless(
                         !wanted.contains(session.status()),
@@ -41,7 +41,7 @@ public record SessionStanding(
     }
 
     /** Leave to do something about a point that waits, while no other is voted on. */
-    Leave before(Session session, AgendaPoint point, Set<SessionStatus> wanted) {
+    Permission before(Session session, AgendaPoint point, Set<SessionStatus> wanted) {
         return running(session, wanted)
                 .unless(
                         session.openPoint().isPresent(),
@@ -54,7 +54,7 @@ public record SessionStanding(
     }
 
     /** Leave to do something about the point that is voted on. */
-    Leave during(Session session, AgendaPoint point) {
+    Permission during(Session session, AgendaPoint point) {
         return atWork(
                 running(session, Set.of(SessionStatus.OPEN))
                         .unless(!point.open(), () -> new StateMoved("problem.point-is." + point.status())),
@@ -62,8 +62,8 @@ public record SessionStanding(
     }
 
     /** Votes rest while the initiative is on hold, and end with it. */
-    Leave atWork(Leave leave, AgendaPoint point) {
+    Permission atWork(Permission permission, AgendaPoint point) {
         InitiativeStatus status = point.initiative() == null ? null : initiatives.get(point.initiative());
-        return status == null || !leave.isGiven() ? leave : status.work();
+        return status == null || !permission.isGranted() ? permission : status.work();
     }
 }

@@ -10,8 +10,8 @@ import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.SessionRounds;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -37,7 +37,7 @@ public class ShowHands {
 
     public record Hand(UUID seat, Said said) {}
 
-    public Leave leave(Session session, AgendaPoint point, SessionStanding standing) {
+    public Permission permission(Session session, AgendaPoint point, SessionStanding standing) {
         return standing.during(session, point)
                 .unless(point.heard(), () -> new StateMoved("problem.point-heard"))
                 .unless(standing.secret(), () -> new StateMoved("problem.secret-vote"));
@@ -47,26 +47,26 @@ public class ShowHands {
     public void execute(UUID id, int number, List<Hand> hands) {
         Session session = access.lock(id);
         AgendaPoint point = session.point(number);
-        leave(session, point, access.standing(session)).orRefuse();
+        permission(session, point, access.standing(session)).require();
         UUID round = Objects.requireNonNull(point.round());
         Instant now = clock.instant();
         for (Hand hand : hands) {
             SessionSeat seat = at(session, hand.seat());
-            leave(seat, point, rounds.lock(round)).orRefuse();
+            permission(seat, point, rounds.lock(round)).require();
             writer.hand(id, number, shown(hand, now));
             rounds.showHand(round, Objects.requireNonNull(seat.person()), hand.said());
         }
     }
 
     /** For one seat: somebody sits there who votes on the point, and has not voted otherwise than by a hand written down before. */
-    public static Leave leave(SessionSeat seat, AgendaPoint point, Round round) {
+    public static Permission permission(SessionSeat seat, AgendaPoint point, Round round) {
         RollSeat rolled = round.roll().stream()
                 .filter(it -> it.seat().equals(seat.seat()))
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.seat-not-found"));
         boolean byHand =
                 point.hands().stream().anyMatch(it -> it.seat().equals(seat.seat()) && it.stands(rolled.ballot()));
-        return Leave.given()
+        return Permission.granted()
                 .unless(!seat.present(), () -> new StateMoved("problem.seat-not-present", seat.institution()))
                 .unless(!rolled.votesInRoom(), () -> new StateMoved("problem.seat-does-not-vote"))
                 .unless(rolled.voted() && !byHand, () -> new StateMoved("problem.seat-has-voted"));

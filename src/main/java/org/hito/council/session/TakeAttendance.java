@@ -13,7 +13,7 @@ import org.hito.council.body.Position;
 import org.hito.council.body.Seat;
 import org.hito.council.round.NoteAttendance;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.web.Moments;
 import org.springframework.stereotype.Component;
@@ -58,7 +58,7 @@ public class TakeAttendance {
         this.clock = clock;
     }
 
-    public Leave leave(Session session, SessionStanding standing) {
+    public Permission permission(Session session, SessionStanding standing) {
         return standing.running(session, Set.of(SessionStatus.CONVENED, SessionStatus.OPEN));
     }
 
@@ -97,7 +97,7 @@ public class TakeAttendance {
     /** True if the session begins by it. */
     private boolean note(UUID id, Map<UUID, AttendanceMode> modes) {
         Session session = access.lock(id);
-        leave(session, access.standing(session)).orRefuse();
+        permission(session, access.standing(session)).require();
         boolean begins = session.status() == SessionStatus.CONVENED;
         List<SessionSeat> before = seats(session);
         Instant now = clock.instant();

@@ -10,8 +10,8 @@ import org.hito.audit.TrailEntry;
 import org.hito.council.item.Item;
 import org.hito.council.round.RoundAccess;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -34,8 +34,8 @@ public class WithdrawProposal {
     }
 
     /** @param proposal on the matter, or null where there is none */
-    public Leave leave(@Nullable Proposal proposal) {
-        return Leave.given()
+    public Permission permission(@Nullable Proposal proposal) {
+        return Permission.granted()
                 .unless(proposal == null, () -> new StateMoved("problem.item-not-proposed"))
                 .unless(
                         proposal != null && !proposal.person().equals(currentActor.person()),
@@ -46,7 +46,7 @@ public class WithdrawProposal {
     public void execute(UUID id) {
         Item item = access.item(id);
         Map<UUID, Proposal> proposed = proposals.of(List.of(id));
-        leave(proposed.get(id)).orRefuse();
+        permission(proposed.get(id)).require();
         proposals.taken(List.of(id));
         trail.record(TrailEntry.of(
                         AuditStream.initiative(Objects.requireNonNull(item.initiative())), "council.proposal-withdrawn")

@@ -15,9 +15,9 @@ import org.hito.council.round.RoundAct;
 import org.hito.council.round.RoundStanding;
 import org.hito.council.round.RoundStandings;
 import org.hito.council.rule.Vote;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
@@ -59,10 +59,10 @@ public class WriteDownVote implements RoundAct {
 
     /** Whoever votes writes down no vote of others. */
     @Override
-    public Leave leave(Round round, RoundStanding reader) {
+    public Permission permission(Round round, RoundStanding reader) {
         boolean asked =
                 round.open() && !round.call().inSession() && !reader.now().isAfter(round.deadline());
-        return Leave.given()
+        return Permission.granted()
                 .unless(!asked, () -> new StateMoved("problem.round-closed"))
                 .unless(asked && !keeps(round, reader.person()), () -> new NotAllowed("problem.secretary-writes-votes"))
                 .unless(round.item().choice() != null, () -> new StateMoved("problem.choice-by-hand"))
@@ -89,7 +89,7 @@ public class WriteDownVote implements RoundAct {
     public void execute(UUID id, UUID seatId, Vote vote, @Nullable String grounds) {
         Round round = access.lock(id);
         RoundStanding reader = standings.of(round);
-        leave(round, reader).orRefuse();
+        permission(round, reader).require();
         RollSeat seat = round.roll().stream()
                 .filter(it -> it.seat().equals(seatId))
                 .findFirst()

@@ -19,7 +19,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeBodies;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.web.Moments;
 import org.jspecify.annotations.Nullable;
@@ -62,8 +62,8 @@ public class AskToConfirm implements ComposedTitles {
     }
 
     /** Leave for the director, once there is a council and it has nothing of this before it. */
-    public Leave leave(Initiative initiative, Arrival arrival) {
-        return access.leave(initiative, TeamRole.DIRECTOR)
+    public Permission permission(Initiative initiative, Arrival arrival) {
+        return access.permission(initiative, TeamRole.DIRECTOR)
                 .and(initiative.status().work())
                 .unless(!arrival.confirmation().canBeAsked(), () -> StateMoved.slip("problem.arrival-asked"))
                 .unless(council(initiative) == null, () -> new StateMoved("problem.arrival-no-council"));
@@ -74,7 +74,7 @@ public class AskToConfirm implements ComposedTitles {
     public void again(UUID id) {
         access.visible(id);
         Initiative initiative = initiatives.change(id, it -> {
-            leave(it, arrivals.of(id).orElseThrow(NotBroughtIn::new)).orRefuse();
+            permission(it, arrivals.of(id).orElseThrow(NotBroughtIn::new)).require();
             it.decidedBy(Objects.requireNonNull(council(it)));
             return it;
         });
@@ -87,7 +87,7 @@ public class AskToConfirm implements ComposedTitles {
         boolean asks = initiatives.change(id, it -> {
             UUID council = council(it);
             boolean waits = council != null
-                    && it.status().work().isGiven()
+                    && it.status().work().isGranted()
                     && arrivals.of(id).orElseThrow().confirmation() == Arrival.Confirmation.OPEN;
             if (waits) {
                 it.decidedBy(Objects.requireNonNull(council));

@@ -22,8 +22,8 @@ import org.hito.initiative.MilestonePlan;
 import org.hito.initiative.Phase;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.BadInput;
-import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormPrefill;
@@ -110,8 +110,8 @@ public class CorrectArrival extends StartForms.About<Arrival> {
                 Stream.of(Phase.values())
                         .filter(it -> !initiative.milestone(it).broughtIn())
                         .collect(Collectors.toMap(CorrectArrival::planned, it -> "=true")),
-                place.leave(initiative)
-                        .refused()
+                place.permission(initiative)
+                        .denial()
                         .map(it -> Map.of(
                                 PHASE,
                                 texts.getMessage(
@@ -120,13 +120,13 @@ public class CorrectArrival extends StartForms.About<Arrival> {
     }
 
     @Override
-    public Leave leave(@Nullable UUID about) {
-        return leave(access.visible(id(about)), arrival(id(about)));
+    public Permission permission(@Nullable UUID about) {
+        return permission(access.visible(id(about)), arrival(id(about)));
     }
 
     /** Leave until the council has confirmed it; what a session has before it waits for the session. */
-    public Leave leave(Initiative initiative, Arrival arrival) {
-        return access.leave(initiative, TeamRole.DIRECTOR)
+    public Permission permission(Initiative initiative, Arrival arrival) {
+        return access.permission(initiative, TeamRole.DIRECTOR)
                 .unless(
                         !arrival.confirmation().canBeAsked()
                                 && !(arrival.item() != null
@@ -134,7 +134,7 @@ public class CorrectArrival extends StartForms.About<Arrival> {
                                         && rounds.canBeTakenBack(arrival.item())),
                         () -> new StateMoved("problem.arrival-confirmed"))
                 .unless(
-                        arrival.passed().isEmpty() && !place.leave(initiative).isGiven(),
+                        arrival.passed().isEmpty() && !place.permission(initiative).isGranted(),
                         () -> new StateMoved("problem.arrival-nothing-passed"));
     }
 
@@ -154,7 +154,7 @@ public class CorrectArrival extends StartForms.About<Arrival> {
         boolean moves = form.phase().phase() != before.phase();
         turn.change(id, it -> {
             // whoever asks the council waits until this is through
-            leave(it, arrival(id)).orRefuse();
+            permission(it, arrival(id)).require();
             if (moves) {
                 place.change(it, form.days(it), form.passed(), form.launchedOn());
             } else {

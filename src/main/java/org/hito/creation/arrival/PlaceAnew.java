@@ -16,7 +16,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeFormalised;
 import org.hito.initiative.InitiativePlacedAnew;
 import org.hito.initiative.Phase;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.engine.Processes;
 import org.jspecify.annotations.Nullable;
@@ -60,8 +60,8 @@ class PlaceAnew {
     }
 
     /** Leave as long as no council has had anything before it that hangs on the phase. */
-    Leave leave(Initiative initiative) {
-        return Leave.given()
+    Permission permission(Initiative initiative) {
+        return Permission.granted()
                 .and(initiative.status().work())
                 .unless(
                         initiative.milestones().stream().anyMatch(it -> it.round() > 0)
@@ -75,7 +75,7 @@ class PlaceAnew {
      */
     void change(
             Initiative initiative, List<LocalDate> all, List<PassedMilestone> passed, @Nullable LocalDate launched) {
-        leave(initiative).orRefuse();
+        permission(initiative).require();
         List<Instant> moments = passed.stream().map(it -> days.moment(it.day())).toList();
         initiative.stoodElsewhere(all, moments, launched);
     }

@@ -12,8 +12,8 @@ import org.hito.form.FormOption;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.StartForms;
@@ -83,8 +83,8 @@ public class RecordMinutes extends StartForms.About<PassedMilestone> {
     }
 
     @Override
-    public Leave leave(@Nullable UUID about) {
-        return Leave.given()
+    public Permission permission(@Nullable UUID about) {
+        return Permission.granted()
                 .unless(passed(id(about)).isEmpty(), () -> new StateMoved("problem.arrival-nothing-passed"));
     }
 
@@ -92,7 +92,7 @@ public class RecordMinutes extends StartForms.About<PassedMilestone> {
     @Transactional
     public PassedMilestone submitted(UUID id, ObjectNode sent) {
         TaskForms.Handed handed = handed(id);
-        leave(id).orRefuse();
+        permission(id).require();
         StartForms.Filled<RecordMinutesForm> filled = forms.accept(handed, sent, id, RecordMinutesForm.class);
         RecordMinutesForm form = filled.form();
         PassedMilestone before = passed(id).stream()

@@ -34,7 +34,7 @@ public class EndStandIn {
     @Transactional
     public void execute(UUID id, String grounds) {
         Initiative initiative = naming.visible(id);
-        naming.leaveToEnd(initiative).orRefuse();
+        naming.permissionToEnd(initiative).require();
         handOver.back(initiative, grounds);
     }
 

@@ -74,7 +74,7 @@ public class NameDirector implements StartForm {
             throw new BadInput("problem.form-needs-initiative");
         }
         Initiative initiative = naming.visible(about);
-        naming.leave(initiative).orRefuse();
+        naming.permission(initiative).require();
         return new FormPrefill(null, Map.of("people", candidates(initiative)));
     }
 
@@ -112,7 +112,7 @@ public class NameDirector implements StartForm {
         Initiative initiative = naming.visible(id);
         NameDirectorForm form = accepted(initiative, sent);
         UUID person = person(form.person());
-        seats.leave(initiative, person).orRefuse();
+        seats.permission(initiative, person).require();
         handOver.to(initiative, person, form.kind() == DirectionKind.STAND_IN ? form.until() : null, form.grounds());
     }
 
@@ -124,7 +124,7 @@ public class NameDirector implements StartForm {
         } catch (FormInvalid invalid) {
             List<FieldError> all = new ArrayList<>(invalid.fieldErrors());
             people.findByUsername(sent.path("person").asString(""))
-                    .flatMap(it -> seats.leave(initiative, it.id()).refused())
+                    .flatMap(it -> seats.permission(initiative, it.id()).denial())
                     .map(it -> it.messageKey().replace("problem.", ""))
                     .ifPresent(why -> all.add(FieldError.byRule("person", why)));
             submission.refuse(FORM, all);

@@ -10,9 +10,9 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 
@@ -41,12 +41,12 @@ public class Naming {
         return initiative;
     }
 
-    public Leave leave(Initiative initiative) {
+    public Permission permission(Initiative initiative) {
         return open(initiative).unless(!names(initiative), () -> new NotAllowed("problem.not-naming-directors"));
     }
 
     /** Leave to end the time of whoever stands in before its day; that person may as well. */
-    public Leave leaveToEnd(Initiative initiative) {
+    public Permission permissionToEnd(Initiative initiative) {
         UUID standIn = initiative.standIn();
         return open(initiative)
                 .unless(standIn == null, () -> new StateMoved("problem.nobody-stands-in"))
@@ -55,8 +55,8 @@ public class Naming {
                         () -> new NotAllowed("problem.not-naming-directors"));
     }
 
-    private static Leave open(Initiative initiative) {
-        return Leave.given()
+    private static Permission open(Initiative initiative) {
+        return Permission.granted()
                 .unless(
                         initiative.status() == InitiativeStatus.CLOSED,
                         () -> new StateMoved("problem.initiative-is.CLOSED"));

@@ -9,7 +9,7 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
 import org.hito.council.body.Seat;
 import org.hito.initiative.Initiative;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -27,11 +27,11 @@ public class SeatsInTheWay {
         this.bodies = bodies;
     }
 
-    Leave leave(Initiative initiative, UUID person) {
+    Permission permission(Initiative initiative, UUID person) {
         boolean presides = seat(initiative.body(), person)
                 .filter(it -> it.position() == Position.CHAIR)
                 .isPresent();
-        return Leave.given()
+        return Permission.granted()
                 .unless(presides, () -> new StateMoved("problem.chair-directs"))
                 .unless(
                         seat(initiative.advisoryBody(), person).isPresent(),

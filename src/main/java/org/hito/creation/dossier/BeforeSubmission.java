@@ -2,7 +2,7 @@ package org.hito.creation.dossier;
 
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 
 /** What was worked out in a phase can be corrected until its milestone lies before the council, and again once it came back. */
@@ -10,7 +10,7 @@ final class BeforeSubmission {
 
     private BeforeSubmission() {}
 
-    static Leave leave(Initiative initiative, Phase phase) {
+    static Permission permission(Initiative initiative, Phase phase) {
         return initiative
                 .status()
                 .work()

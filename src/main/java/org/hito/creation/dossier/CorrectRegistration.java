@@ -16,8 +16,8 @@ import org.hito.initiative.Phase;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.BadInput;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.workflow.correction.AnswerChanges;
 import org.hito.workflow.correction.CorrectionGrounds;
 import org.hito.workflow.engine.DeployedForms;
@@ -82,12 +82,12 @@ class CorrectRegistration {
         this.clock = clock;
     }
 
-    Leave leave(Initiative initiative) {
-        return access.leave(initiative, TeamRole.DIRECTOR).and(BeforeSubmission.leave(initiative, Phase.MOBILISATION));
+    Permission permission(Initiative initiative) {
+        return access.permission(initiative, TeamRole.DIRECTOR).and(BeforeSubmission.permission(initiative, Phase.MOBILISATION));
     }
 
     TaskForms.Handed handed(Initiative initiative) {
-        leave(initiative).orRefuse();
+        permission(initiative).require();
         return handed(initiative, kept(initiative.id()));
     }
 
@@ -108,7 +108,7 @@ class CorrectRegistration {
     void execute(UUID id, ObjectNode sent) {
         // Whoever submits the milestone waits until this is through.
         Initiative initiative = initiatives.change(id, it -> it);
-        leave(initiative).orRefuse();
+        permission(initiative).require();
         Registrations.Kept before = kept(id);
         TaskForms.Handed handed = handed(initiative, before);
         ObjectNode accepted =

@@ -11,9 +11,9 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.MilestoneStatus;
 import org.hito.initiative.Phase;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.correction.AnswersCorrected;
 import org.hito.workflow.correction.CorrectForm;
@@ -55,20 +55,20 @@ class CorrectStep {
     }
 
     /** Leave for each step of a phase, by its form. */
-    Map<String, Leave> leaves(Initiative initiative, Phase phase) {
+    Map<String, Permission> leaves(Initiative initiative, Phase phase) {
         List<FormEntry> steps = dossiers.of(initiative.id(), phase).stream()
                 .map(Dossiers.Step::entry)
                 .toList();
         Set<String> mine = forms.mine(steps.stream().map(FormEntry::task).toList());
-        Map<String, Leave> leaves = new HashMap<>();
-        steps.forEach(it -> leaves.put(it.form(), leave(initiative, phase, it, mine)));
+        Map<String, Permission> leaves = new HashMap<>();
+        steps.forEach(it -> leaves.put(it.form(), permission(initiative, phase, it, mine)));
         return leaves;
     }
 
-    private Leave leave(Initiative initiative, Phase phase, FormEntry step, Set<String> mine) {
-        return Leave.given()
+    private Permission permission(Initiative initiative, Phase phase, FormEntry step, Set<String> mine) {
+        return Permission.granted()
                 .unless(!mine.contains(step.task()), () -> new NotAllowed("problem.correction-not-yours"))
-                .and(BeforeSubmission.leave(initiative, phase))
+                .and(BeforeSubmission.permission(initiative, phase))
                 .unless(!forms.follows(step.form()), () -> new StateMoved("problem.correction-has-followed"))
                 .unless(
                         step.form().equals(ADVISED) && advised(initiative, phase),
@@ -96,7 +96,7 @@ class CorrectStep {
         Dossiers.Found found =
                 dossiers.find(initiative.id(), form).orElseThrow(() -> new NotFound("problem.step-not-found"));
         Set<String> mine = forms.mine(List.of(found.entry().task()));
-        leave(initiative, found.phase(), found.entry(), mine).orRefuse();
+        permission(initiative, found.phase(), found.entry(), mine).require();
         return found;
     }
 

@@ -9,8 +9,8 @@ import org.hito.creation.phase.Registrations;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Phase;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.ProblemException;
 import org.hito.workflow.task.TaskForms;
 import org.springframework.context.MessageSource;
@@ -37,20 +37,20 @@ public class Corrections {
 
     /** The live dossier with what the acting person may correct, and why not where only the step itself stands in the way. */
     DossierView offered(Initiative initiative, DossierView dossier) {
-        if (!BeforeSubmission.leave(initiative, dossier.phase()).isGiven()) {
+        if (!BeforeSubmission.permission(initiative, dossier.phase()).isGranted()) {
             return dossier;
         }
-        Map<String, Leave> leaves = new HashMap<>(steps.leaves(initiative, dossier.phase()));
+        Map<String, Permission> leaves = new HashMap<>(steps.leaves(initiative, dossier.phase()));
         if (dossier.phase() == Phase.MOBILISATION) {
-            leaves.put(Registrations.FORM, registration.leave(initiative));
+            leaves.put(Registrations.FORM, registration.permission(initiative));
         }
         return dossier.with(dossier.sections().stream()
-                .map(it -> offered(it, leaves.getOrDefault(it.form(), Leave.given())))
+                .map(it -> offered(it, leaves.getOrDefault(it.form(), Permission.granted())))
                 .toList());
     }
 
-    private DossierView.Section offered(DossierView.Section section, Leave leave) {
-        return leave.refused()
+    private DossierView.Section offered(DossierView.Section section, Permission permission) {
+        return permission.denial()
                 .map(it -> it instanceof NotAllowed ? section : section.fixed(said(it)))
                 .orElseGet(section::correctable);
     }

@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.organisation.funding.Contribution;
 import org.hito.organisation.funding.Contributions;
 import org.hito.organisation.register.ActorRegister;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 
@@ -37,11 +37,11 @@ public class MoneyStands {
      *
      * @param form that told them
      */
-    public Leave leave(UUID initiative, String form, Collection<Promised> before, Collection<Promised> after) {
+    public Permission permission(UUID initiative, String form, Collection<Promised> before, Collection<Promised> after) {
         List<Promised> changed =
                 before.stream().filter(it -> !after.contains(it)).toList();
         if (changed.isEmpty()) {
-            return Leave.given();
+            return Permission.granted();
         }
         List<Contribution> moved = contributions.of(initiative).stream()
                 .filter(it -> it.toldBy().equals(form) && hasMoved(it))
@@ -50,7 +50,7 @@ public class MoneyStands {
                         .filter(now -> now.amount().compareTo(it.received().min(it.amount())) >= 0)
                         .isEmpty())
                 .toList();
-        return Leave.given().unless(moved.stream().findFirst(), MoneyStands::refusal);
+        return Permission.granted().unless(moved.stream().findFirst(), MoneyStands::refusal);
     }
 
     private Optional<Promised> told(UUID initiative, Collection<Promised> rows, Contribution contribution) {

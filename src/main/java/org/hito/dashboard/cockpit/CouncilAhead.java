@@ -200,8 +200,8 @@ public class CouncilAhead {
                         name,
                         voting ? "/rounds/" + open.get(item.id()) : "/initiatives/" + initiative,
                         standing.proposed().get(item.id()),
-                        propose.leave(item, standing).isGiven(),
-                        withdraw.leave(standing.proposed().get(item.id())).isGiven(),
+                        propose.permission(item, standing).isGranted(),
+                        withdraw.permission(standing.proposed().get(item.id())).isGranted(),
                         voting));
             }
         }

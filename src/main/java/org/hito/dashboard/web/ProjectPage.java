@@ -76,7 +76,7 @@ class ProjectPage {
         PageOf<Spending> spent = spendings.page(project.id(), after, SPENDINGS);
         model.addAttribute("spendings", spent);
         model.addAttribute("receipts", access.seesWork(project) ? receipts(project, spent.items()) : null);
-        model.addAttribute("maySpend", spend.leave(project).isGiven());
+        model.addAttribute("maySpend", spend.permission(project).isGranted());
         return "portfolio/project";
     }
 

@@ -59,7 +59,7 @@ public class Markets {
 
     /** Whether the acting person records steps there. */
     public boolean records(UUID initiative) {
-        return team.leave(initiative).isGiven();
+        return team.permission(initiative).isGranted();
     }
 
     private boolean sees(UUID initiative) {

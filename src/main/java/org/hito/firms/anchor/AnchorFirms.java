@@ -63,7 +63,7 @@ public class AnchorFirms {
 
     /** Whether the acting person records them there. */
     public boolean records(UUID initiative) {
-        return team.leave(initiative).isGiven();
+        return team.permission(initiative).isGranted();
     }
 
     /** Whether the acting person reads them there. */

@@ -84,7 +84,7 @@ public class Commitments {
 
     /** Whether the acting person says there what became of them. */
     public boolean records(UUID initiative) {
-        return team.leave(initiative).isGiven();
+        return team.permission(initiative).isGranted();
     }
 
     private List<FollowedCommitment> followed(List<Made> found) {

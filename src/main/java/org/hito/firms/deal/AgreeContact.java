@@ -7,7 +7,7 @@ import org.hito.firms.encounter.Encounter;
 import org.hito.firms.encounter.EncounterAct;
 import org.hito.firms.encounter.Encounters;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.StartForms;
 import org.springframework.stereotype.Component;
@@ -46,8 +46,8 @@ public class AgreeContact extends EncounterAct<AgreedContact> {
     }
 
     @Override
-    public Leave leave(Encounter it) {
-        return firms.leave(it);
+    public Permission permission(Encounter it) {
+        return firms.permission(it);
     }
 
     @Override

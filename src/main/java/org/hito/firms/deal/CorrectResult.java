@@ -12,7 +12,7 @@ import org.hito.firms.encounter.EncounterChange.About;
 import org.hito.firms.encounter.EncounterChanges;
 import org.hito.firms.encounter.Encounters;
 import org.hito.form.FieldError;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.StartForms;
@@ -80,8 +80,8 @@ public abstract class CorrectResult<T, F extends CorrectResult.Correction> exten
     }
 
     @Override
-    public Leave leave(Encounter it) {
-        return firms.leave(it);
+    public Permission permission(Encounter it) {
+        return firms.permission(it);
     }
 
     @Override

@@ -12,7 +12,7 @@ import org.hito.form.FormOption;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 
@@ -33,8 +33,8 @@ class EncounterFirms {
     }
 
     /** Leave to record what comes of it, once it has begun and unless it is called off. */
-    Leave leave(Encounter it) {
-        return team.leave(it.initiative())
+    Permission permission(Encounter it) {
+        return team.permission(it.initiative())
                 .unless(it.status() == EncounterStatus.CALLED_OFF, () -> new StateMoved("problem.encounter-called-off"))
                 .and(encounters.begun(it))
                 .unless(encounters.guests(it.id()).isEmpty(), () -> new StateMoved("problem.nobody-there"));

@@ -8,7 +8,7 @@ import org.hito.firms.encounter.EncounterAct;
 import org.hito.firms.encounter.Encounters;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.StartForms;
 import org.springframework.stereotype.Component;
@@ -55,8 +55,8 @@ public class RecordDeal extends EncounterAct<Deal> {
     }
 
     @Override
-    public Leave leave(Encounter it) {
-        return firms.leave(it);
+    public Permission permission(Encounter it) {
+        return firms.permission(it);
     }
 
     @Override

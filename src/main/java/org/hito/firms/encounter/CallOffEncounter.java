@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.web.Moments;
 import org.hito.workflow.engine.Processes;
@@ -50,8 +50,8 @@ public class CallOffEncounter extends EncounterAct<Encounter> {
 
     /** On the first day itself too, as long as nobody was seen there; later it is told how it went. */
     @Override
-    public Leave leave(Encounter it) {
-        return team.leave(it.initiative())
+    public Permission permission(Encounter it) {
+        return team.permission(it.initiative())
                 .unless(!it.open(), () -> new StateMoved("problem.encounter-over"))
                 .unless(
                         calendar.past(it.firstDay()),

@@ -11,7 +11,7 @@ import org.hito.firms.encounter.EncounterChange.About;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormPrefill;
@@ -72,8 +72,8 @@ public class ChangeEncounter extends EncounterAct<Encounter> {
 
     /** Until it is told how it went. */
     @Override
-    public Leave leave(Encounter it) {
-        return team.leave(it.initiative()).unless(!it.open(), () -> new StateMoved("problem.encounter-over"));
+    public Permission permission(Encounter it) {
+        return team.permission(it.initiative()).unless(!it.open(), () -> new StateMoved("problem.encounter-over"));
     }
 
     @Override

@@ -12,8 +12,8 @@ import org.hito.organisation.register.ActorFacts;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -64,8 +64,8 @@ public class DoorList {
     }
 
     /** Leave to say who came: also afterwards, since a phone may come back to the network late. */
-    public Leave leave(Encounter it) {
-        return team.leave(it.initiative())
+    public Permission permission(Encounter it) {
+        return team.permission(it.initiative())
                 .unless(
                         it.status() == EncounterStatus.CALLED_OFF,
                         () -> new StateMoved("problem.encounter-called-off"));
@@ -76,9 +76,9 @@ public class DoorList {
     public List<Guest> mark(UUID encounter, List<Mark> marks) {
         Encounter seen = encounters.get(encounter);
         // whoever sends no mark asks how the list stands
-        leave(seen)
-                .and(marks.isEmpty() ? Leave.given() : encounters.begun(seen))
-                .orRefuse();
+        permission(seen)
+                .and(marks.isEmpty() ? Permission.granted() : encounters.begun(seen))
+                .require();
         Encounter it = table.lock(encounter);
         Set<UUID> known =
                 guests.of(encounter).stream().map(guest -> guest.firm().id()).collect(Collectors.toSet());

@@ -1,7 +1,7 @@
 package org.hito.firms.encounter;
 
 import java.util.UUID;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.StartForms;
 import org.hito.workflow.task.TaskForms;
@@ -38,8 +38,8 @@ public abstract class EncounterAct<T> extends StartForms.About<T> {
     }
 
     @Override
-    public Leave leave(@Nullable UUID about) {
-        return leave(encounter(about));
+    public Permission permission(@Nullable UUID about) {
+        return permission(encounter(about));
     }
 
     @Override
@@ -51,5 +51,5 @@ public abstract class EncounterAct<T> extends StartForms.About<T> {
     protected abstract FormPrefill begin(Encounter it);
 
     /** Leave to do it now. */
-    public abstract Leave leave(Encounter it);
+    public abstract Permission permission(Encounter it);
 }

@@ -12,8 +12,8 @@ import org.hito.initiative.Team;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.past.Past;
 import org.hito.platform.web.Moments;
@@ -90,8 +90,8 @@ public class Encounters {
     }
 
     /** Leave to say what happened there, once it has begun. */
-    public Leave begun(Encounter it) {
-        return Leave.given()
+    public Permission begun(Encounter it) {
+        return Permission.granted()
                 .unless(
                         calendar.ahead(it.firstDay()),
                         () -> new StateMoved("problem.encounter-ahead", moments.day(it.firstDay())));
@@ -131,7 +131,7 @@ public class Encounters {
 
     /** Whether the acting person convenes encounters there and records what comes of them. */
     public boolean records(UUID initiative) {
-        return team.leave(initiative).isGiven();
+        return team.permission(initiative).isGranted();
     }
 
     /** Whether the acting person sees what firms of an initiative do among themselves. */

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.hito.firms.need.RecordNeed;
 import org.hito.form.FormOption;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.StartForms;
@@ -55,8 +55,8 @@ public class InviteFirms extends EncounterAct<List<Guest>> {
 
     /** As long as there is something to come to, and somebody to invite. */
     @Override
-    public Leave leave(Encounter it) {
-        return change.leave(it)
+    public Permission permission(Encounter it) {
+        return change.permission(it)
                 .unless(calendar.past(it.lastDay()), () -> new StateMoved("problem.encounter-day-past"))
                 .unless(others(it).isEmpty(), () -> StateMoved.slip("problem.all-invited"));
     }

@@ -9,7 +9,7 @@ import org.hito.firms.question.FirmQuestion;
 import org.hito.firms.question.FirmQuestions;
 import org.hito.form.FormOption;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.StartForms;
@@ -61,8 +61,8 @@ public class NoteGuest extends EncounterAct<List<Guest>> {
 
     /** Later the list at the door says who was there. */
     @Override
-    public Leave leave(Encounter it) {
-        return change.leave(it)
+    public Permission permission(Encounter it) {
+        return change.permission(it)
                 .unless(calendar.past(it.lastDay()), () -> new StateMoved("problem.encounter-day-past"))
                 .unless(awaited(it).isEmpty(), () -> new StateMoved("problem.nobody-awaited"));
     }

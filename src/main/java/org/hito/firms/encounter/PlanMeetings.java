@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormPrefill;
@@ -56,8 +56,8 @@ public class PlanMeetings extends EncounterAct<List<Meeting>> {
 
     /** As long as it can still come about. */
     @Override
-    public Leave leave(Encounter it) {
-        return team.leave(it.initiative()).unless(!it.open(), () -> new StateMoved("problem.encounter-over"));
+    public Permission permission(Encounter it) {
+        return team.permission(it.initiative()).unless(!it.open(), () -> new StateMoved("problem.encounter-over"));
     }
 
     /** Both ends of a meeting are chosen among the firms; what is planned already, or proposed, stands there. */

@@ -76,7 +76,7 @@ public class Needs {
 
     /** Whether the acting person records and answers needs there. */
     public boolean records(UUID initiative) {
-        return team.leave(initiative).isGiven();
+        return team.permission(initiative).isGranted();
     }
 
     private boolean sees(UUID initiative) {

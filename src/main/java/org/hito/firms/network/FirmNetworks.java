@@ -68,7 +68,7 @@ public class FirmNetworks {
 
     /** Whether the acting person records what networks do there. */
     public boolean records(UUID initiative) {
-        return team.leave(initiative).isGiven();
+        return team.permission(initiative).isGranted();
     }
 
     static FormOption option(FirmNetwork.Member it) {

@@ -8,8 +8,8 @@ import org.hito.firms.need.KeepOutcome;
 import org.hito.firms.need.Need;
 import org.hito.firms.need.Needs;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.StartForms;
@@ -58,14 +58,14 @@ public class RecordOutcome extends StartForms.About<Need> {
     }
 
     @Override
-    public Leave leave(@Nullable UUID need) {
-        return leave(needs.get(Objects.requireNonNull(need)));
+    public Permission permission(@Nullable UUID need) {
+        return permission(needs.get(Objects.requireNonNull(need)));
     }
 
     /** Leave to record it, for whoever may record anything. */
-    public Leave leave(Need need) {
+    public Permission permission(Need need) {
         var answer = need.answer();
-        return team.leave(need.initiative())
+        return team.permission(need.initiative())
                 .unless(
                         answer == null || answer.kind() == AnswerKind.NOTHING,
                         () -> new StateMoved("problem.need-unanswered"))

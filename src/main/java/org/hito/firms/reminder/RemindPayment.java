@@ -77,9 +77,9 @@ public class RemindPayment implements FirmAsk {
     @Transactional
     public FirmQuestion remind(UUID id) {
         Charge charge = charges.get(id);
-        payment.leave(charge)
+        payment.permission(charge)
                 .unless(charge.writtenOff(), () -> StateMoved.slip("problem.charge-written-off", charge.firm()))
-                .orRefuse();
+                .require();
         questions.openOn(id).stream().findFirst().ifPresent(it -> {
             throw StateMoved.slip("problem.firm-reminded", charge.firm(), moments.day(it.askedAt()));
         });

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.form.FieldError;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormPrefill;
@@ -73,7 +73,7 @@ public class CorrectCharge extends StartForms.About<Charge> {
     }
 
     /** Leave to correct it, for whoever records payments. */
-    public Leave leave(Charge charge) {
+    public Permission permission(Charge charge) {
         return payment.records(charge);
     }
 

@@ -9,8 +9,8 @@ import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormPrefill;
@@ -85,11 +85,11 @@ public class RecordPayment extends StartForms.About<Charge> {
     }
 
     @Override
-    public Leave leave(@Nullable UUID about) {
-        return leave(recorded(about));
+    public Permission permission(@Nullable UUID about) {
+        return permission(recorded(about));
     }
 
-    public Leave leave(Charge charge) {
+    public Permission permission(Charge charge) {
         return records(charge).unless(charge.settled(), () -> StateMoved.slip("problem.charge-paid", charge.firm()));
     }
 
@@ -106,7 +106,7 @@ public class RecordPayment extends StartForms.About<Charge> {
                 handed(id), sent, seen.initiative(), RecordPaymentForm.class, answers -> wrong(seen, answers));
         RecordPaymentForm form = filled.form();
         Charge charge = table.locked(id).orElseThrow();
-        leave(charge).orRefuse();
+        permission(charge).require();
         if (form.amount().compareTo(charge.left()) > 0) {
             throw new BeyondDue(charge);
         }
@@ -135,8 +135,8 @@ public class RecordPayment extends StartForms.About<Charge> {
     }
 
     /** Leave for whoever records what becomes of it. */
-    Leave records(Charge charge) {
-        return access.leave(charge.initiative());
+    Permission records(Charge charge) {
+        return access.permission(charge.initiative());
     }
 
     /** Whoever may not record it is told so before anything that was sent is looked at. */
@@ -145,7 +145,7 @@ public class RecordPayment extends StartForms.About<Charge> {
             throw new NotFound(ChargeList.NOT_FOUND);
         }
         Charge charge = charges.get(id);
-        records(charge).orRefuse();
+        records(charge).require();
         return charge;
     }
 }

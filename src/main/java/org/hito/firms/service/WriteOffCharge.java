@@ -3,7 +3,7 @@ package org.hito.firms.service;
 import java.time.Clock;
 import java.util.UUID;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.StartForms;
@@ -64,12 +64,12 @@ public class WriteOffCharge extends StartForms.About<Charge> {
     }
 
     @Override
-    public Leave leave(@Nullable UUID about) {
-        return leave(payment.recorded(about));
+    public Permission permission(@Nullable UUID about) {
+        return permission(payment.recorded(about));
     }
 
-    public Leave leave(Charge charge) {
-        return payment.leave(charge)
+    public Permission permission(Charge charge) {
+        return payment.permission(charge)
                 .unless(charge.writtenOff(), () -> StateMoved.slip("problem.charge-written-off", charge.firm()));
     }
 
@@ -84,7 +84,7 @@ public class WriteOffCharge extends StartForms.About<Charge> {
         WriteOffChargeForm form =
                 forms.accept(handed(id), sent, null, WriteOffChargeForm.class).form();
         Charge charge = table.locked(id).orElseThrow();
-        leave(charge).orRefuse();
+        permission(charge).require();
         writeOff(charge, form.grounds().strip());
         return charges.get(id);
     }

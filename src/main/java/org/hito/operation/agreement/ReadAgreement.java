@@ -85,7 +85,7 @@ public class ReadAgreement implements BesideOverview {
                         .map(it ->
                                 new AgreementView.Missing(it, Objects.requireNonNull(all.get(it)), mine.contains(it)))
                         .toList(),
-                team.leave(id).isGiven() ? List.of("write", "record") : List.of());
+                team.permission(id).isGranted() ? List.of("write", "record") : List.of());
     }
 
     /** Whether the reader gets the pages of the initiative around it. */

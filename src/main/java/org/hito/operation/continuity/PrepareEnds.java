@@ -13,8 +13,8 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
 import org.hito.operation.continuity.Backing.Kind;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -59,15 +59,15 @@ public class PrepareEnds {
                 .toList();
     }
 
-    public Leave leave(UUID id) {
+    public Permission permission(UUID id) {
         Initiative initiative = access.visible(id);
-        Leave leave = access.leave(initiative, TeamRole.DIRECTOR);
-        return leave.isGiven() ? initiative.status().work() : leave;
+        Permission permission = access.permission(initiative, TeamRole.DIRECTOR);
+        return permission.isGranted() ? initiative.status().work() : permission;
     }
 
     @Transactional
     public Backing add(UUID initiative, Kind kind, String name, LocalDate ends) {
-        leave(initiative).orRefuse();
+        permission(initiative).require();
         Backing added = new Backing(UUID.randomUUID(), initiative, kind, name, ends, null, null);
         table.keep(added, currentActor.person());
         trail.record(entry(added, "operation.backing-added"));
@@ -81,7 +81,7 @@ public class PrepareEnds {
                 .filter(it -> it.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.backing-not-found"));
-        leave(initiative).orRefuse();
+        permission(initiative).require();
         return found;
     }
 

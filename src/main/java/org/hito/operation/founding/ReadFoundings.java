@@ -88,7 +88,7 @@ public class ReadFoundings implements BesideOverview {
                 told(initiative, founding.thing(), there, details.size()),
                 details,
                 mine.get(TASKS.get(founding.thing())),
-                takeUp.leave(initiative, founding).isGiven() ? List.of("take-up") : List.of());
+                takeUp.permission(initiative, founding).isGranted() ? List.of("take-up") : List.of());
     }
 
     private List<String> details(Initiative initiative, Founded thing) {

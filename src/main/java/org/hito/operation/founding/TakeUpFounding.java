@@ -4,8 +4,8 @@ import java.util.UUID;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.InboxTasks;
 import org.springframework.stereotype.Component;
@@ -37,8 +37,8 @@ public class TakeUpFounding {
         this.tasks = tasks;
     }
 
-    Leave leave(Initiative initiative, Founding founding) {
-        return team.leave(initiative.id())
+    Permission permission(Initiative initiative, Founding founding) {
+        return team.permission(initiative.id())
                 .unless(soFar.there(initiative, founding.thing()), () -> StateMoved.slip("problem.founded-already"))
                 .unless(
                         founding.open() || tasks.isOpen(founding.id().toString(), FoundingModel.TASKS),
@@ -49,7 +49,7 @@ public class TakeUpFounding {
     public void execute(UUID id, Founded thing) {
         Initiative initiative = access.visible(id);
         Founding founding = foundings.of(id, thing).orElseThrow(() -> new NotFound("problem.founding-not-found"));
-        leave(initiative, founding).orRefuse();
+        permission(initiative, founding).require();
         open.again(founding);
     }
 }

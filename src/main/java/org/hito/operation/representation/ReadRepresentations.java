@@ -56,7 +56,7 @@ public class ReadRepresentations implements BesideOverview, OpenAtEnd {
     }
 
     public boolean records(UUID initiative) {
-        return team.leave(initiative).isGiven();
+        return team.permission(initiative).isGranted();
     }
 
     @Override

@@ -111,7 +111,7 @@ public class ActionLinks {
         Year year = years.get(found.year());
         YearAction action = actions.of(year.id()).stream()
                 .filter(it ->
-                        it.id().equals(found.action()) && tell.goesOn(year).isGiven())
+                        it.id().equals(found.action()) && tell.goesOn(year).isGranted())
                 .findFirst()
                 .orElseThrow(() -> new NotFound(GONE));
         return new Opened(year, action);

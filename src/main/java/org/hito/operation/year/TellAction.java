@@ -12,9 +12,9 @@ import org.hito.operation.plan.ActionMove;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.WorkingDays;
 import org.jspecify.annotations.Nullable;
@@ -70,21 +70,21 @@ public class TellAction {
         this.trail = trail;
     }
 
-    public Leave leave(Year year) {
+    public Permission permission(Year year) {
         UUID person = people.current().id();
         boolean works = team.of(year.initiative()).stream()
                 .anyMatch(it -> it.person().equals(person) && it.role() != TeamRole.SECRETARY);
-        Leave leave = Leave.given().unless(!works, () -> new NotAllowed("problem.only-team-tells-actions"));
-        return goesOn(year, leave);
+        Permission permission = Permission.granted().unless(!works, () -> new NotAllowed("problem.only-team-tells-actions"));
+        return goesOn(year, permission);
     }
 
     /** Whether anybody says anything of its actions now. */
-    Leave goesOn(Year year) {
-        return goesOn(year, Leave.given());
+    Permission goesOn(Year year) {
+        return goesOn(year, Permission.granted());
     }
 
-    private Leave goesOn(Year year, Leave leave) {
-        return leave.unless(
+    private Permission goesOn(Year year, Permission permission) {
+        return permission.unless(
                         !initiatives.status(year.initiative()).atWork(),
                         () -> new StateMoved("problem.initiative-is." + initiatives.status(year.initiative())))
                 .unless(
@@ -101,7 +101,7 @@ public class TellAction {
     public YearAction action(UUID initiative, int number, UUID id) {
         Year year = visible.of(initiative, number);
         YearAction action = in(actions.of(year.id()), id);
-        leave(year).orRefuse();
+        permission(year).require();
         return action;
     }
 

@@ -63,7 +63,7 @@ public class InviteContact {
     }
 
     private boolean directs(Initiative initiative) {
-        return access.leave(initiative, TeamRole.DIRECTOR).isGiven();
+        return access.permission(initiative, TeamRole.DIRECTOR).isGranted();
     }
 
     /** Whoever was invited before gets another link, also after the account was closed. */

@@ -8,7 +8,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -40,20 +40,20 @@ public class KeepFirm {
     }
 
     /** For whoever sees it. */
-    public Leave leave(Enrolment enrolment) {
+    public Permission permission(Enrolment enrolment) {
         if (enrolment.status() != EnrolmentStatus.TO_DECIDE) {
-            return Leave.given().unless(true, () -> new StateMoved("problem.enrolment-over"));
+            return Permission.granted().unless(true, () -> new StateMoved("problem.enrolment-over"));
         }
         Initiative initiative = initiatives.get(enrolment.initiative());
         return initiative.directing().equals(currentActor.person())
                 ? initiative.status().work()
-                : Leave.given().unless(true, () -> access.notYourPart(initiative.id(), TeamRole.DIRECTOR));
+                : Permission.granted().unless(true, () -> access.notYourPart(initiative.id(), TeamRole.DIRECTOR));
     }
 
     @Transactional
     public void execute(UUID id, String grounds) {
         Enrolment enrolment = table.lock(id);
-        leave(enrolment).orRefuse();
+        permission(enrolment).require();
         Instant now = clock.instant();
         table.end(id, EnrolmentStatus.ENROLLED, currentActor.person(), now, grounds);
         trail.kept(enrolment, currentActor.person(), now, grounds);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.Plain;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +64,7 @@ public record Contribution(
     }
 
     /** What was withdrawn neither moves nor is withdrawn again. */
-    Leave standing(Leave team) {
+    Permission standing(Permission team) {
         return team.unless(
                 status == ContributionStatus.WITHDRAWN, () -> new StateMoved("problem.contribution-withdrawn"));
     }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 
 /**
  * The projects that contributions can be for; told by whoever runs projects. What changes is locked first, the
@@ -30,16 +30,16 @@ public interface FundedProjects {
     void lock(UUID project);
 
     /** Leave to promise something to it. */
-    Leave takes(UUID project);
+    Permission takes(UUID project);
 
     /** Leave to receive and to spend what is given for it. */
-    Leave moves(UUID project);
+    Permission moves(UUID project);
 
     /** Leave to spend of a contribution in particular. */
-    Leave spends(Contribution of);
+    Permission spends(Contribution of);
 
     /** Leave to take a contribution away, which the project may need. */
-    Leave spares(Contribution it);
+    Permission spares(Contribution it);
 
     /** Message key of why the money of the project is frozen, with what to do about it; empty while it moves. */
     Optional<String> frozen(UUID project);

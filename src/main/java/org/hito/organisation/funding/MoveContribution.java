@@ -11,8 +11,8 @@ import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.SentForm;
@@ -82,19 +82,19 @@ public class MoveContribution {
     }
 
     /** @param team leave of the team to record anything in the initiative */
-    public Leave leave(Movement.Kind kind, Contribution of, Leave team) {
-        Leave standing = of.standing(team);
-        Leave leave = standing.isGiven() ? projects.moves(of.project()) : standing;
+    public Permission permission(Movement.Kind kind, Contribution of, Permission team) {
+        Permission standing = of.standing(team);
+        Permission permission = standing.isGranted() ? projects.moves(of.project()) : standing;
         if (kind == Movement.Kind.RECEIVED) {
-            return leave.unless(!of.cash() && of.outstanding().signum() == 0, () -> BeyondContribution.promised(of));
+            return permission.unless(!of.cash() && of.outstanding().signum() == 0, () -> BeyondContribution.promised(of));
         }
-        Leave left = leave.unless(of.left().signum() == 0, () -> BeyondContribution.received(of));
-        return left.isGiven() ? projects.spends(of) : left;
+        Permission left = permission.unless(of.left().signum() == 0, () -> BeyondContribution.received(of));
+        return left.isGranted() ? projects.spends(of) : left;
     }
 
-    Leave leave(Movement.Kind kind, @Nullable UUID about) {
+    Permission permission(Movement.Kind kind, @Nullable UUID about) {
         Contribution seen = recorded(about);
-        return leave(kind, seen, access.leave(seen.initiative()));
+        return permission(kind, seen, access.permission(seen.initiative()));
     }
 
     /** The form for somebody who is about to fill it in. */
@@ -125,7 +125,7 @@ public class MoveContribution {
         MovementForm form = filled.form();
         projects.lock(seen.project());
         Contribution contribution = table.locked(id).orElseThrow();
-        leave(kind, contribution, access.leave(seen.initiative())).orRefuse();
+        permission(kind, contribution, access.permission(seen.initiative())).require();
         Movement movement = movement(kind, id, form);
         if (kind == Movement.Kind.SPENT) {
             spend(contribution, movement);
@@ -189,7 +189,7 @@ public class MoveContribution {
             throw new NotFound(ContributionList.NOT_FOUND);
         }
         Contribution contribution = list.seen(id);
-        contribution.standing(access.leave(contribution.initiative())).orRefuse();
+        contribution.standing(access.permission(contribution.initiative())).require();
         return contribution;
     }
 

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.hito.council.body.FirmsOfCluster;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
@@ -83,20 +83,20 @@ public class ProjectsFunded {
         who(project).ifPresent(it -> it.lock(Objects.requireNonNull(project)));
     }
 
-    Leave takes(@Nullable UUID project) {
-        return who(project).map(it -> it.takes(Objects.requireNonNull(project))).orElseGet(Leave::given);
+    Permission takes(@Nullable UUID project) {
+        return who(project).map(it -> it.takes(Objects.requireNonNull(project))).orElseGet(Permission::granted);
     }
 
-    Leave moves(@Nullable UUID project) {
-        return who(project).map(it -> it.moves(Objects.requireNonNull(project))).orElseGet(Leave::given);
+    Permission moves(@Nullable UUID project) {
+        return who(project).map(it -> it.moves(Objects.requireNonNull(project))).orElseGet(Permission::granted);
     }
 
-    Leave spends(Contribution of) {
-        return who(of.project()).map(it -> it.spends(of)).orElseGet(Leave::given);
+    Permission spends(Contribution of) {
+        return who(of.project()).map(it -> it.spends(of)).orElseGet(Permission::granted);
     }
 
-    Leave spares(Contribution contribution) {
-        return who(contribution.project()).map(it -> it.spares(contribution)).orElseGet(Leave::given);
+    Permission spares(Contribution contribution) {
+        return who(contribution.project()).map(it -> it.spares(contribution)).orElseGet(Permission::granted);
     }
 
     /** Message key of why nothing of a contribution moves, with what to do about it. */

@@ -116,7 +116,7 @@ public class RecordContribution implements StartForm {
         Optional<String> registered = organisations.withTaxId(typed);
         UUID initiative = UUID.fromString(form.initiative());
         projects.lock(form.projectId());
-        projects.takes(form.projectId()).orRefuse();
+        projects.takes(form.projectId()).require();
         return contributions.promise(
                 initiative, form.projectId(), FORM, form.by(contributor(initiative, registered.orElse(typed))));
     }

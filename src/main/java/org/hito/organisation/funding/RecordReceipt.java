@@ -1,7 +1,7 @@
 package org.hito.organisation.funding;
 
 import java.util.UUID;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.StartForm;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ class RecordReceipt implements StartForm {
     }
 
     @Override
-    public Leave leave(@Nullable UUID about) {
-        return move.leave(Movement.Kind.RECEIVED, about);
+    public Permission permission(@Nullable UUID about) {
+        return move.permission(Movement.Kind.RECEIVED, about);
     }
 }

@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.UUID;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -39,11 +39,11 @@ public class WithdrawContribution {
     }
 
     /** @param team leave of the team to record anything in the initiative */
-    public Leave leave(Contribution contribution, Leave team) {
-        Leave leave = contribution
+    public Permission permission(Contribution contribution, Permission team) {
+        Permission permission = contribution
                 .standing(team)
                 .unless(contribution.received().signum() > 0, () -> new StateMoved("problem.contribution-received"));
-        return leave.isGiven() ? projects.spares(contribution) : leave;
+        return permission.isGranted() ? projects.spares(contribution) : permission;
     }
 
     @Transactional
@@ -51,7 +51,7 @@ public class WithdrawContribution {
         Contribution seen = list.seen(id);
         projects.lock(seen.project());
         Contribution contribution = table.locked(id).orElseThrow();
-        leave(contribution, access.leave(seen.initiative())).orRefuse();
+        permission(contribution, access.permission(seen.initiative())).require();
         Instant now = clock.instant();
         table.withdraw(id, now);
         trail.withdrawn(contribution, grounds, now);

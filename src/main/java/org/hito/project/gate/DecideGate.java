@@ -163,7 +163,7 @@ public class DecideGate {
             return null;
         }
         GateDeciders.Decider decider = deciders.of(project);
-        decider.leave(person).orRefuse();
+        decider.permission(person).require();
         return decider.rule();
     }
 

@@ -15,7 +15,7 @@ import org.hito.organisation.funding.FundedProjects;
 import org.hito.organisation.funding.Movement;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.StateMoved;
 import org.hito.project.assessment.Assessments;
@@ -83,20 +83,20 @@ class MoneyOfContributions implements FundedProjects {
     }
 
     @Override
-    public Leave takes(UUID id) {
+    public Permission takes(UUID id) {
         Project project = projects.get(id);
-        return Leave.given().unless(!project.running(), () -> FundsFrozen.of(project));
+        return Permission.granted().unless(!project.running(), () -> FundsFrozen.of(project));
     }
 
     @Override
-    public Leave moves(UUID id) {
+    public Permission moves(UUID id) {
         Optional<String> frozen = frozen(id);
-        return Leave.given().unless(frozen.isPresent(), () -> new FundsFrozen(frozen.orElseThrow()));
+        return Permission.granted().unless(frozen.isPresent(), () -> new FundsFrozen(frozen.orElseThrow()));
     }
 
     @Override
-    public Leave spends(Contribution of) {
-        return counts(of) ? money.leave(projects.get(Objects.requireNonNull(of.project()))) : Leave.given();
+    public Permission spends(Contribution of) {
+        return counts(of) ? money.permission(projects.get(Objects.requireNonNull(of.project()))) : Permission.granted();
     }
 
     @Override
@@ -143,7 +143,7 @@ class MoneyOfContributions implements FundedProjects {
 
     /** Between the assessment of what a formulated project has and its end a firm gives something to it (Q37). */
     @Override
-    public Leave spares(Contribution it) {
+    public Permission spares(Contribution it) {
         Project project = projects.get(Objects.requireNonNull(it.project()));
         boolean asked = project.gate().ordinal() > Gate.G2.ordinal()
                 || assessments
@@ -153,7 +153,7 @@ class MoneyOfContributions implements FundedProjects {
         boolean last = ofFirm(it)
                 && contributions.ofProject(project.id()).stream()
                         .noneMatch(other -> ofFirm(other) && !other.id().equals(it.id()));
-        return Leave.given()
+        return Permission.granted()
                 .unless(
                         project.running() && asked && last,
                         () -> new StateMoved("problem.contribution-of-firm-needed", project.name()));

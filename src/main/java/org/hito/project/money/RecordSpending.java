@@ -12,7 +12,7 @@ import org.hito.organisation.funding.MoneyRefusals;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectTrail;
@@ -83,19 +83,19 @@ public class RecordSpending implements StartForm {
         if (project == null) {
             throw new BadInput("problem.form-needs-project");
         }
-        team.leave(access.visible(project).initiative()).orRefuse();
+        team.permission(access.visible(project).initiative()).require();
         return FormPrefill.NONE;
     }
 
     @Override
-    public Leave leave(@Nullable UUID project) {
-        return leave(projects.get(Objects.requireNonNull(project)));
+    public Permission permission(@Nullable UUID project) {
+        return permission(projects.get(Objects.requireNonNull(project)));
     }
 
     /** For whoever sees the project. */
-    public Leave leave(Project project) {
-        Leave leave = team.leave(project.initiative());
-        return leave.isGiven() ? money.leave(project) : leave;
+    public Permission permission(Project project) {
+        Permission permission = team.permission(project.initiative());
+        return permission.isGranted() ? money.permission(project) : permission;
     }
 
     /** The form for somebody who is about to fill it in. */

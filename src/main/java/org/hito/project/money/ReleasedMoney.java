@@ -1,7 +1,7 @@
 package org.hito.project.money;
 
 import java.math.BigDecimal;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.project.register.Project;
 import org.springframework.stereotype.Component;
 
@@ -20,16 +20,16 @@ class ReleasedMoney {
     }
 
     /** Leave to spend of it at all. */
-    Leave leave(Project project) {
+    Permission permission(Project project) {
         if (project.frozen()) {
-            return Leave.given().unless(true, () -> FundsFrozen.of(project));
+            return Permission.granted().unless(true, () -> FundsFrozen.of(project));
         }
         BigDecimal left = left(project);
-        return Leave.given().unless(left.signum() <= 0, () -> new BeyondReleased(left));
+        return Permission.granted().unless(left.signum() <= 0, () -> new BeyondReleased(left));
     }
 
     void spend(Project project, Spending spending) {
-        leave(project).orRefuse();
+        permission(project).require();
         BigDecimal left = left(project);
         if (spending.amount().compareTo(left) > 0) {
             throw new BeyondReleased(left);

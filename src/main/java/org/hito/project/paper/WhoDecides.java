@@ -54,7 +54,7 @@ class WhoDecides {
 
     List<String> may(Project project) {
         boolean waits = tasks.isOpen(project.id().toString(), ProjectModels.DECISIONS);
-        return waits && deciders.of(project).leave(currentActor.person()).isGiven()
+        return waits && deciders.of(project).permission(currentActor.person()).isGranted()
                 ? List.of("decide-gate")
                 : List.of();
     }

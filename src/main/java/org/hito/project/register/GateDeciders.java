@@ -18,8 +18,8 @@ import org.hito.council.body.Seat;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.workflow.task.Notices;
 import org.springframework.stereotype.Component;
 
@@ -36,8 +36,8 @@ public class GateDeciders {
      */
     public record Decider(GateRule rule, Set<UUID> people, List<String> keys) {
 
-        public Leave leave(UUID person) {
-            return Leave.given()
+        public Permission permission(UUID person) {
+            return Permission.granted()
                     .unless(!people.contains(person), () -> new NotAllowed("problem.gate-decided-by." + rule));
         }
     }

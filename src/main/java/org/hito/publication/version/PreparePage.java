@@ -13,8 +13,8 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.publication.page.KnownFigures;
 import org.hito.publication.page.PublicFigures;
@@ -127,13 +127,13 @@ public class PreparePage implements StartForm {
     }
 
     @Override
-    public Leave leave(@Nullable UUID initiative) {
-        return leave(directed(initiative));
+    public Permission permission(@Nullable UUID initiative) {
+        return permission(directed(initiative));
     }
 
     /** Leave to prepare another version now, for whoever sees the initiative. */
-    public Leave leave(Initiative it) {
-        return access.leave(it, TeamRole.DIRECTOR)
+    public Permission permission(Initiative it) {
+        return access.permission(it, TeamRole.DIRECTOR)
                 .and(initiatives.status(it.id()).work())
                 .unless(
                         table.of(it.id()).stream().anyMatch(one -> one.status() == VersionStatus.TO_APPROVE),
@@ -160,7 +160,7 @@ public class PreparePage implements StartForm {
         var filled = forms.accept(handed(id), sent, null, PreparePublicationForm.class);
         table.lock(id);
         Initiative initiative = directed(id);
-        leave(initiative).orRefuse();
+        permission(initiative).require();
         return table.prepare(
                 id, page(initiative, filled.form()), filled.data(), currentActor.person(), clock.instant());
     }

@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.engine.Processes;
 import org.springframework.stereotype.Component;
@@ -49,8 +49,8 @@ public class SubmitPage {
     }
 
     /** For whoever reads the version. */
-    public Leave leave(PageVersion it) {
-        return access.leave(initiatives.get(it.initiative()), TeamRole.DIRECTOR)
+    public Permission permission(PageVersion it) {
+        return access.permission(initiatives.get(it.initiative()), TeamRole.DIRECTOR)
                 .and(initiatives.status(it.initiative()).work())
                 .unless(
                         it.status() != VersionStatus.PREPARED,
@@ -66,7 +66,7 @@ public class SubmitPage {
         versions.readable(initiative);
         table.lock(initiative);
         PageVersion it = versions.of(initiative, number);
-        leave(it).orRefuse();
+        permission(it).require();
         Instant now = clock.instant();
         table.turn(it.id(), VersionStatus.TO_APPROVE, null, now, null);
         trail.record("publication.submitted", it, now);

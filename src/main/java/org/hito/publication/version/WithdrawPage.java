@@ -13,7 +13,7 @@ import org.hito.initiative.InitiativeWithdrawn;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.engine.Processes;
 import org.jspecify.annotations.Nullable;
@@ -67,10 +67,10 @@ public class WithdrawPage {
     }
 
     /** For whoever reads the version. */
-    public Leave leave(PageVersion it) {
+    public Permission permission(PageVersion it) {
         boolean answerable = people.current().has(Role.ADMINISTRATOR) || approvers.answers(it);
-        Leave leave = answerable ? Leave.given() : access.leave(initiatives.get(it.initiative()), TeamRole.DIRECTOR);
-        return leave.unless(!standing(it), () -> new StateMoved("problem.publication-is." + it.status()));
+        Permission permission = answerable ? Permission.granted() : access.permission(initiatives.get(it.initiative()), TeamRole.DIRECTOR);
+        return permission.unless(!standing(it), () -> new StateMoved("problem.publication-is." + it.status()));
     }
 
     private static boolean standing(PageVersion it) {
@@ -82,7 +82,7 @@ public class WithdrawPage {
         versions.readable(initiative);
         table.lock(initiative);
         PageVersion it = versions.of(initiative, number);
-        leave(it).orRefuse();
+        permission(it).require();
         withdraw(it, currentActor.person());
         return table.get(it.id());
     }

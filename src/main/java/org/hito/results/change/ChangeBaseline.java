@@ -14,7 +14,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
@@ -70,8 +70,8 @@ public class ChangeBaseline extends IndicatorStart<BaselineChange> {
     }
 
     @Override
-    public Leave leave(Indicator it) {
-        return super.leave(it)
+    public Permission permission(Indicator it) {
+        return super.permission(it)
                 .unless(it.baseline() == null, () -> new StateMoved("problem.baseline-missing", it.name()))
                 .unless(
                         initiatives.get(it.initiative()).body() == null,
@@ -89,7 +89,7 @@ public class ChangeBaseline extends IndicatorStart<BaselineChange> {
         ChangeBaselineForm form = forms.accept(
                         handed, sent, null, ChangeBaselineForm.class, answers -> wrong(indicator, answers))
                 .form();
-        leave(indicator).orRefuse();
+        permission(indicator).require();
         UUID item = council.execute(question.about(indicator, form));
         BaselineChange asked = new BaselineChange(
                 UUID.randomUUID(),

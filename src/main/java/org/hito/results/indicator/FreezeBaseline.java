@@ -3,7 +3,7 @@ package org.hito.results.indicator;
 import java.util.UUID;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.StartForms;
 import org.springframework.stereotype.Component;
@@ -37,8 +37,8 @@ public class FreezeBaseline extends IndicatorStart<Indicator> {
     }
 
     @Override
-    public Leave leave(Indicator it) {
-        return super.leave(it)
+    public Permission permission(Indicator it) {
+        return super.permission(it)
                 .unless(it.baseline() != null, () -> new StateMoved("problem.baseline-frozen", it.name()));
     }
 
@@ -54,7 +54,7 @@ public class FreezeBaseline extends IndicatorStart<Indicator> {
                 .form()
                 .read();
         Indicator indicator = indicators.locked(id);
-        leave(indicator).orRefuse();
+        permission(indicator).require();
         table.freeze(id, indicator.running().number(), baseline);
         trail.frozen(indicator, baseline);
         return indicators.seen(id);

@@ -2,7 +2,7 @@ package org.hito.results.indicator;
 
 import java.util.UUID;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.SentForm;
 import org.hito.workflow.task.StartForm;
@@ -36,13 +36,13 @@ public abstract class IndicatorStart<R> implements StartForm {
     }
 
     @Override
-    public Leave leave(@Nullable UUID indicator) {
-        return leave(indicators.recorded(indicator));
+    public Permission permission(@Nullable UUID indicator) {
+        return permission(indicators.recorded(indicator));
     }
 
     /** Leave to begin now, for whoever sees the indicator. */
-    public Leave leave(Indicator it) {
-        return access.leave(it.initiative());
+    public Permission permission(Indicator it) {
+        return access.permission(it.initiative());
     }
 
     public TaskForms.Handed offered(UUID indicator) {

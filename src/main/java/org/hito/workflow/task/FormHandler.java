@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.hito.form.FieldError;
 import org.hito.form.FormSchema;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.springframework.core.ResolvableType;
 
 /**
@@ -65,8 +65,8 @@ public interface FormHandler<F> {
     }
 
     /** Leave to put answers in the place of those before, where that undoes nothing that has happened since. */
-    default Leave correction(TaskFacts task, F before, F after) {
-        return Leave.given();
+    default Permission correction(TaskFacts task, F before, F after) {
+        return Permission.granted();
     }
 
     /**

@@ -1,7 +1,7 @@
 package org.hito.workflow.task;
 
 import java.util.UUID;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 
 /** A form that begins something: who may ask for it, and what it begins with. */
@@ -18,7 +18,7 @@ public interface StartForm {
     FormPrefill prefill(@Nullable UUID about);
 
     /** Leave to begin now, for those who may: without it the form is not handed out. */
-    default Leave leave(@Nullable UUID about) {
-        return Leave.given();
+    default Permission permission(@Nullable UUID about) {
+        return Permission.granted();
     }
 }

@@ -16,7 +16,7 @@ import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
 import org.hito.form.FormSchema.AskedBeside;
 import org.hito.form.FormView;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
 import org.hito.workflow.known.KnownAnswers;
@@ -229,10 +229,10 @@ public class TaskForms {
     public void mustBeCorrectable(TaskRow row, Handed handed, ObjectNode before, ObjectNode after) {
         handler(row.form())
                 .ifPresent(it -> correction(it, row.facts(), FormData.carriedOver(handed.schema(), before), after)
-                        .orRefuse());
+                        .require());
     }
 
-    private <F> Leave correction(FormHandler<F> handler, TaskFacts task, ObjectNode before, ObjectNode after) {
+    private <F> Permission correction(FormHandler<F> handler, TaskFacts task, ObjectNode before, ObjectNode after) {
         return handler.correction(
                 task, submission.read(before, handler.type()), submission.read(after, handler.type()));
     }
@@ -259,7 +259,7 @@ public class TaskForms {
     public Optional<Handed> offered(String formId, @Nullable UUID about) {
         Optional<Handed> handed = start(formId, about);
         handed.ifPresent(it ->
-                Objects.requireNonNull(startForms.get(formId)).leave(about).orRefuse());
+                Objects.requireNonNull(startForms.get(formId)).permission(about).require());
         return handed;
     }
 

@@ -116,7 +116,7 @@ class KeepingPages {
         if (told.isPresent()) {
             return PAGE + "#erasure-" + told.get();
         }
-        Optional<ProblemException> hindrance = erasure.leave(person).refused();
+        Optional<ProblemException> hindrance = erasure.permission(person).denial();
         PersonView view = erasure.person(person);
         model.addAttribute("name", view.displayName());
         model.addAttribute("about", person);

@@ -88,9 +88,9 @@ class FindingPages {
         boolean audits = people.current().has(Role.AUDITOR);
         model.addAttribute("audits", audits);
         boolean today = PastMoment.read() == null;
-        model.addAttribute("others", today && handOn.leave(it).isGiven() ? handOn.others(it) : List.of());
+        model.addAttribute("others", today && handOn.permission(it).isGranted() ? handOn.others(it) : List.of());
         model.addAttribute("until", handOn.due(it));
-        model.addAttribute("reviews", today && review.leave(it).isGiven());
+        model.addAttribute("reviews", today && review.permission(it).isGranted());
         model.addAttribute(
                 "gone",
                 today

@@ -36,8 +36,8 @@ class OpinionActs {
     Function<OpinionRequest, List<String>> may(Collection<OpinionRequest> all) {
         OpinionStanding reader = consultations.standing(all);
         return it -> Stream.of(
-                        close.leave(it, reader).isGiven() ? "close" : null,
-                        give.leave(it, reader).isGiven() ? "give" : null)
+                        close.permission(it, reader).isGranted() ? "close" : null,
+                        give.permission(it, reader).isGranted() ? "give" : null)
                 .filter(Objects::nonNull)
                 .toList();
     }

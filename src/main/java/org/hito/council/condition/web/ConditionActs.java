@@ -57,9 +57,9 @@ class ConditionActs {
     Function<FollowedCondition, List<String>> may(Collection<FollowedCondition> all) {
         Standing standing = access.standing(all);
         return it -> Stream.of(
-                        extend.leave(it, standing).isGiven() ? "extend" : null,
-                        waive.leave(it, standing).isGiven() ? "waive" : null,
-                        ask.leave(it, standing).isGiven() ? "ask" : null)
+                        extend.permission(it, standing).isGranted() ? "extend" : null,
+                        waive.permission(it, standing).isGranted() ? "waive" : null,
+                        ask.permission(it, standing).isGranted() ? "ask" : null)
                 .filter(Objects::nonNull)
                 .toList();
     }
@@ -70,7 +70,7 @@ class ConditionActs {
         LocalDate until = act.day("until", sent.until(), calendar);
         String grounds = act.grounds(sent.grounds());
         act.refuseIfInvalid();
-        if (extend.leave(condition, access.standing(List.of(condition))).isGiven() && !until.isAfter(condition.due())) {
+        if (extend.permission(condition, access.standing(List.of(condition))).isGranted() && !until.isAfter(condition.due())) {
             submission.refuse(
                     EXTEND,
                     List.of(FieldError.notBefore("until", condition.due().plusDays(1))));

@@ -57,7 +57,7 @@ class DecisionViews {
                         it,
                         names,
                         chosen.get(it.id()),
-                        review.leave(it, reader).isGiven() ? ACTS : List.of(),
+                        review.permission(it, reader).isGranted() ? ACTS : List.of(),
                         warned.get(it.id())))
                 .toList();
     }

@@ -81,7 +81,7 @@ public class AskToChooseStart implements StartForm {
             throw new BadInput("problem.missing", "body");
         }
         Body body = bodies.get(about);
-        ask.leave(body).orRefuse();
+        ask.permission(body).require();
         Locale locale = LocaleContextHolder.getLocale();
         return new FormPrefill(
                 json.createObjectNode()

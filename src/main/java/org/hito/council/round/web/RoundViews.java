@@ -154,7 +154,7 @@ public class RoundViews {
                 papersClosed ? List.of() : round.secretGrounds(),
                 session(round),
                 acts.stream()
-                        .filter(act -> act.leave(round, reader).isGiven())
+                        .filter(act -> act.permission(round, reader).isGranted())
                         .map(RoundAct::name)
                         .toList(),
                 parts);

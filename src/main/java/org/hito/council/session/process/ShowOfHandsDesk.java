@@ -33,7 +33,7 @@ import org.hito.form.FormSchema;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.task.FormSubmission;
 import org.hito.workflow.task.FormTextSource;
@@ -103,12 +103,12 @@ public class ShowOfHandsDesk {
 
     /** For whoever may write hands down now, and refused to everybody else before anything is typed. */
     public Handed asked(Session session, AgendaPoint point) {
-        leave(session, point).orRefuse();
+        permission(session, point).require();
         return handed(session, point, free(session, point));
     }
 
-    public Leave leave(Session session, AgendaPoint point) {
-        return hands.leave(session, point, access.standing(session));
+    public Permission permission(Session session, AgendaPoint point) {
+        return hands.permission(session, point, access.standing(session));
     }
 
     /** The same rows as a page showed, so that what was typed beside a name stays beside it whoever has voted since. */
@@ -211,7 +211,7 @@ public class ShowOfHandsDesk {
 
     /** @param handed the form as it was filled in */
     public void put(Session session, AgendaPoint point, Handed handed, ObjectNode sent) {
-        leave(session, point).orRefuse();
+        permission(session, point).require();
         ObjectNode accepted =
                 submission.accept(handed.schema(), sent, handed.initial(), null).data();
         ShowOfHandsForm form = json.treeToValue(accepted, ShowOfHandsForm.class);
@@ -239,7 +239,7 @@ public class ShowOfHandsDesk {
         }
         Round round = rounds.all(List.of(point.round())).get(0);
         return session.seats().stream()
-                .filter(it -> ShowHands.leave(it, point, round).isGiven())
+                .filter(it -> ShowHands.permission(it, point, round).isGranted())
                 .toList();
     }
 

@@ -59,7 +59,7 @@ class AgendaPages {
     @GetMapping("/agenda")
     String agenda(@PathVariable String id, Model model) {
         Session session = seen(id);
-        arrange.leave(session, access.standing(session)).orRefuse();
+        arrange.permission(session, access.standing(session)).require();
         SessionView meeting = views.of(session);
         return show(
                 meeting,
@@ -100,7 +100,7 @@ class AgendaPages {
                 return "council.agenda.arranged";
             });
         }
-        arrange.leave(session, access.standing(session)).orRefuse();
+        arrange.permission(session, access.standing(session)).require();
         SessionView meeting = views.of(session);
         List<Row> rows = new ArrayList<>();
         for (int i = 0; i < point.size(); i++) {

@@ -254,7 +254,7 @@ class PointViews {
     private Stream<String> consents(Round round) {
         RoundStanding reader = standings.of(round);
         return Stream.of(propose, object)
-                .filter(it -> it.leave(round, reader).isGiven())
+                .filter(it -> it.permission(round, reader).isGranted())
                 .map(RoundAct::name);
     }
 }

@@ -143,7 +143,7 @@ class SessionFormPages {
             Locale locale) {
         Session session = access.visible(Ids.of(id));
         AgendaPoint point = session.point(number);
-        hands.leave(session, point).orRefuse();
+        hands.permission(session, point).require();
         point(session, number, model);
         ShowOfHandsDesk.Handed handed = rows == null
                 ? hands.asked(session, point)

@@ -21,7 +21,7 @@ import org.hito.council.session.Session;
 import org.hito.council.session.SessionStanding;
 import org.hito.council.session.ShowHands;
 import org.hito.council.session.TakeAttendance;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -80,29 +80,29 @@ class SessionMay {
 
     List<String> of(Session session, SessionStanding standing) {
         return named(
-                given("attendance", attendance.leave(session, standing)),
-                given("cancel", cancel.leave(session, standing)),
-                given("add", add.leave(session, standing)),
-                given("arrange", arrange.leave(session, standing)),
-                given("move", move.leave(session, standing)),
-                given("remark", remark.leave(session, standing)),
-                given("close", close.leave(session, standing)),
-                given("apologies", apologies.leave(session, standing)));
+                given("attendance", attendance.permission(session, standing)),
+                given("cancel", cancel.permission(session, standing)),
+                given("add", add.permission(session, standing)),
+                given("arrange", arrange.permission(session, standing)),
+                given("move", move.permission(session, standing)),
+                given("remark", remark.permission(session, standing)),
+                given("close", close.permission(session, standing)),
+                given("apologies", apologies.permission(session, standing)));
     }
 
     List<String> at(Session session, AgendaPoint point, SessionStanding standing) {
         return named(
-                given("open", open.leave(session, point, standing)),
-                given("leave-out", leaveOut.leave(session, point, standing)),
-                given("hands", hands.leave(session, point, standing)),
-                given("count", count.leave(session, point, standing)),
-                given("object", object.leave(session, point, standing)),
-                given("paper", papers.leave(session, point, standing)),
-                given("guest", guests.leave(session, point, standing)));
+                given("open", open.permission(session, point, standing)),
+                given("leave-out", leaveOut.permission(session, point, standing)),
+                given("hands", hands.permission(session, point, standing)),
+                given("count", count.permission(session, point, standing)),
+                given("object", object.permission(session, point, standing)),
+                given("paper", papers.permission(session, point, standing)),
+                given("guest", guests.permission(session, point, standing)));
     }
 
-    private static @Nullable String given(String act, Leave leave) {
-        return leave.isGiven() ? act : null;
+    private static @Nullable String given(String act, Permission permission) {
+        return permission.isGranted() ? act : null;
     }
 
     private static List<String> named(@Nullable String... acts) {

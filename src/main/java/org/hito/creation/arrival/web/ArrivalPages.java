@@ -99,11 +99,11 @@ class ArrivalPages {
                         .findFirst()
                         .orElse(null));
         model.addAttribute(
-                "directs", access.leave(initiative, TeamRole.DIRECTOR).isGiven());
-        model.addAttribute("corrects", correction.leave(initiative, arrival).isGiven());
+                "directs", access.permission(initiative, TeamRole.DIRECTOR).isGranted());
+        model.addAttribute("corrects", correction.permission(initiative, arrival).isGranted());
         model.addAttribute(
                 "late", arrival.confirmation() == Arrival.Confirmation.OPEN && ask.council(initiative) != null);
-        model.addAttribute("asks", ask.leave(initiative, arrival).isGiven());
+        model.addAttribute("asks", ask.permission(initiative, arrival).isGranted());
         return "creation/arrival";
     }
 
@@ -135,7 +135,7 @@ class ArrivalPages {
     String correction(@PathVariable String id, Model model) {
         UUID initiative = Ids.ofInitiative(id);
         TaskForms.Handed form = correction.handed(initiative);
-        correction.leave(initiative).orRefuse();
+        correction.permission(initiative).require();
         return page.blank(around(initiative, CORRECTION), form, model);
     }
 

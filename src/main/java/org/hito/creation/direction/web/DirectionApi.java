@@ -63,7 +63,7 @@ class DirectionApi {
         UUID initiative = naming.visible(Ids.ofInitiative(id)).id();
         Act act = submission.act("end-stand-in", sent.others());
         String grounds = act.grounds(sent.grounds());
-        naming.leaveToEnd(initiatives.get(initiative)).orRefuse();
+        naming.permissionToEnd(initiatives.get(initiative)).require();
         act.refuseIfInvalid();
         endStandIn.execute(initiative, grounds);
         return views.of(initiatives.get(initiative));

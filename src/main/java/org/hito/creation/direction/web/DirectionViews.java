@@ -52,8 +52,8 @@ class DirectionViews {
                                 it.ended()))
                         .toList(),
                 Stream.of(
-                                naming.leave(initiative).isGiven() ? "name" : "",
-                                naming.leaveToEnd(initiative).isGiven() ? "end-stand-in" : "")
+                                naming.permission(initiative).isGranted() ? "name" : "",
+                                naming.permissionToEnd(initiative).isGranted() ? "end-stand-in" : "")
                         .filter(it -> !it.isEmpty())
                         .toList());
     }

@@ -7,7 +7,7 @@ import org.hito.creation.step.MoneyStands;
 import org.hito.organisation.funding.PhaseResources;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
@@ -32,8 +32,8 @@ class RecordCommitmentsHandler implements FormHandler<RecordCommitmentsForm> {
     }
 
     @Override
-    public Leave correction(TaskFacts task, RecordCommitmentsForm before, RecordCommitmentsForm after) {
-        return money.leave(task.initiativeId(), formId(), promised(before), promised(after));
+    public Permission correction(TaskFacts task, RecordCommitmentsForm before, RecordCommitmentsForm after) {
+        return money.permission(task.initiativeId(), formId(), promised(before), promised(after));
     }
 
     private static List<MoneyStands.Promised> promised(RecordCommitmentsForm form) {

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.hito.creation.step.MoneyStands;
 import org.hito.organisation.funding.PhaseResources;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +32,8 @@ class SecureResourcesHandler implements FormHandler<SecureResourcesForm> {
     }
 
     @Override
-    public Leave correction(TaskFacts task, SecureResourcesForm before, SecureResourcesForm after) {
-        return money.leave(task.initiativeId(), formId(), promised(before), promised(after));
+    public Permission correction(TaskFacts task, SecureResourcesForm before, SecureResourcesForm after) {
+        return money.permission(task.initiativeId(), formId(), promised(before), promised(after));
     }
 
     private static List<MoneyStands.Promised> promised(SecureResourcesForm form) {

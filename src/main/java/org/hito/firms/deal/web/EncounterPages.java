@@ -116,7 +116,7 @@ class EncounterPages {
                         .filter(guest -> guest.answer() == GuestAnswer.YES)
                         .count());
         model.addAttribute("came", guests.stream().filter(Guest::wasThere).count());
-        model.addAttribute("begun", encounters.begun(it).isGiven());
+        model.addAttribute("begun", encounters.begun(it).isGranted());
         model.addAttribute("meetings", encounters.meetings(it.id()));
         model.addAttribute("contacts", deals.contacts(it.id()));
         model.addAttribute("deals", deals.of(it.id()));
@@ -126,16 +126,16 @@ class EncounterPages {
                         .collect(Collectors.toMap(
                                 deal -> deal.currency(), deal -> deal.amount(), (a, b) -> a.add(b), TreeMap::new)));
         model.addAttribute("records", encounters.records(it.initiative()));
-        model.addAttribute("plans", plan.leave(it).isGiven());
-        model.addAttribute("changes", change.leave(it).isGiven());
-        model.addAttribute("callsOff", callOff.leave(it).isGiven());
-        model.addAttribute("invites", invite.leave(it).isGiven());
-        model.addAttribute("notes", noteGuest.leave(it).isGiven());
+        model.addAttribute("plans", plan.permission(it).isGranted());
+        model.addAttribute("changes", change.permission(it).isGranted());
+        model.addAttribute("callsOff", callOff.permission(it).isGranted());
+        model.addAttribute("invites", invite.permission(it).isGranted());
+        model.addAttribute("notes", noteGuest.permission(it).isGranted());
         model.addAttribute(
                 "corrects",
                 encounters.records(it.initiative())
                         && it.status() != EncounterStatus.CALLED_OFF
-                        && encounters.begun(it).isGiven());
+                        && encounters.begun(it).isGranted());
         model.addAttribute("changed", changes.of(it.id()));
         model.addAttribute("tasks", tasks.about(it.id().toString()));
         return "business/encounter";

@@ -61,10 +61,10 @@ class DoorPages {
         model.addAttribute("initiative", frames.of(it.initiative()));
         model.addAttribute("guests", guests);
         model.addAttribute("came", guests.stream().filter(Guest::wasThere).count());
-        model.addAttribute("marks", door.leave(it).isGiven());
+        model.addAttribute("marks", door.permission(it).isGranted());
         model.addAttribute(
                 "from",
-                encounters.begun(it).isGiven()
+                encounters.begun(it).isGranted()
                         ? null
                         : calendar.startOf(it.firstDay()).toEpochMilli());
         return "business/door";

@@ -106,7 +106,7 @@ class NeedPages {
         model.addAttribute("initiative", frames.of(need.initiative()));
         model.addAttribute("records", needs.records(need.initiative()));
         model.addAttribute("written", questions.writtenOn(need.id()).orElse(null));
-        model.addAttribute("tells", outcome.leave(need).isGiven());
+        model.addAttribute("tells", outcome.permission(need).isGranted());
         model.addAttribute("recorder", name(need.person()));
         model.addAttribute(
                 "answerer", need.answer() == null ? null : name(need.answer().person()));

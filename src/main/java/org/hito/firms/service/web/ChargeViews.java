@@ -20,7 +20,7 @@ import org.hito.firms.service.web.ChargeJson.PaymentJson;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.Ids;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.springframework.stereotype.Component;
 
 /** What a firm owes as pages and programs are told of it, with payments and the names of who recorded them. */
@@ -74,12 +74,12 @@ class ChargeViews {
     }
 
     private List<String> may(Charge it) {
-        Map<String, Leave> acts = new LinkedHashMap<>();
-        acts.put("pay", record.leave(it));
-        acts.put("correct", correct.leave(it));
-        acts.put("write-off", writeOff.leave(it));
+        Map<String, Permission> acts = new LinkedHashMap<>();
+        acts.put("pay", record.permission(it));
+        acts.put("correct", correct.permission(it));
+        acts.put("write-off", writeOff.permission(it));
         return acts.entrySet().stream()
-                .filter(act -> act.getValue().isGiven())
+                .filter(act -> act.getValue().isGranted())
                 .map(Map.Entry::getKey)
                 .toList();
     }

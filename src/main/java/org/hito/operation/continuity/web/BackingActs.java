@@ -33,7 +33,7 @@ class BackingActs {
     }
 
     Backing add(UUID initiative, SentBacking sent) {
-        ends.leave(initiative).orRefuse();
+        ends.permission(initiative).require();
         Act act = submission.act("add-backing", sent.others());
         Kind kind = kind(sent.kind());
         act.between(Set.of("kind"), () -> kind == null ? List.of(FieldError.of("kind", "required")) : List.of());

@@ -96,7 +96,7 @@ class ContinuityPages {
     private String show(UUID initiative, Model model) {
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("lines", ends.lines(initiative));
-        model.addAttribute("acts", ends.leave(initiative).isGiven());
+        model.addAttribute("acts", ends.permission(initiative).isGranted());
         model.addAttribute("kinds", Backing.Kind.values());
         if (!model.containsAttribute("errors")) {
             model.addAttribute("errors", List.<InvalidData.Error>of());

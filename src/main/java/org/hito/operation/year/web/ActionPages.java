@@ -75,7 +75,7 @@ class ActionPages {
     String form(@PathVariable String id, @PathVariable int year, @PathVariable String action, Model model) {
         Place place = Place.of(id, year, action);
         Optional<ProblemException> rests =
-                tell.leave(years.of(place.initiative, year)).refused().filter(StateMoved.class::isInstance);
+                tell.permission(years.of(place.initiative, year)).denial().filter(StateMoved.class::isInstance);
         if (rests.isPresent()) {
             model.addAttribute("rests", rests.get());
             model.addAttribute("initiative", frames.of(place.initiative));

@@ -85,13 +85,13 @@ class YearPages {
                         .filter(it -> it.reading() == Reading.ON_COURSE)
                         .count());
         model.addAttribute("working", year.status() == YearStatus.APPROVED);
-        model.addAttribute("tells", tell.leave(year).isGiven());
+        model.addAttribute("tells", tell.permission(year).isGranted());
         List<YearPaper> papers = years.papers(year);
         model.addAttribute("papers", papers);
         model.addAttribute("conditions", conditions(initiative, papers));
         model.addAttribute(
                 "designs",
-                year.status() != YearStatus.CLOSED && team.leave(initiative).isGiven());
+                year.status() != YearStatus.CLOSED && team.permission(initiative).isGranted());
         return "operation/year";
     }
 

@@ -71,7 +71,7 @@ public class EnrolmentViews {
                 it.decidedBy() == null ? null : name(it.decidedBy()),
                 it.decidedAt() == null ? null : calendar.at(it.decidedAt()),
                 it.grounds(),
-                keep.leave(it).isGiven() ? List.of("keep") : List.of());
+                keep.permission(it).isGranted() ? List.of("keep") : List.of());
     }
 
     /** An initiative by its name, if the reader sees it. */

@@ -25,7 +25,7 @@ import org.hito.organisation.funding.WithdrawContribution;
 import org.hito.organisation.funding.web.ContributionJson.MovementJson;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -80,11 +80,11 @@ class ContributionViews {
 
     /** What the acting person may do about it now: receive, spend, withdraw. */
     private List<String> may(Contribution it) {
-        Leave team = access.leave(it.initiative());
+        Permission team = access.permission(it.initiative());
         return Stream.of(
-                        move.leave(Movement.Kind.RECEIVED, it, team).isGiven() ? "receive" : null,
-                        move.leave(Movement.Kind.SPENT, it, team).isGiven() ? "spend" : null,
-                        withdraw.leave(it, team).isGiven() ? "withdraw" : null)
+                        move.permission(Movement.Kind.RECEIVED, it, team).isGranted() ? "receive" : null,
+                        move.permission(Movement.Kind.SPENT, it, team).isGranted() ? "spend" : null,
+                        withdraw.permission(it, team).isGranted() ? "withdraw" : null)
                 .filter(Objects::nonNull)
                 .toList();
     }

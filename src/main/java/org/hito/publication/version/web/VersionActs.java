@@ -21,10 +21,10 @@ class VersionActs {
 
     List<String> open(PageVersion it) {
         List<String> open = new ArrayList<>();
-        if (submit.leave(it).isGiven()) {
+        if (submit.permission(it).isGranted()) {
             open.add("submit");
         }
-        if (withdraw.leave(it).isGiven()) {
+        if (withdraw.permission(it).isGranted()) {
             open.add("withdraw");
         }
         return open;

@@ -67,7 +67,7 @@ class VersionPages {
         model.addAttribute("shown", frames.of(initiative));
         model.addAttribute("versions", all);
         model.addAttribute("people", named);
-        model.addAttribute("prepared", prepare.leave(initiative).isGiven());
+        model.addAttribute("prepared", prepare.permission(initiative).isGranted());
         return "publication/versions";
     }
 

@@ -27,16 +27,16 @@ class IndicatorActs {
 
     List<String> open(Indicator it) {
         List<String> open = new ArrayList<>();
-        if (record.leave(it).isGiven()) {
+        if (record.permission(it).isGranted()) {
             open.add("measure");
         }
-        if (freeze.leave(it).isGiven()) {
+        if (freeze.permission(it).isGranted()) {
             open.add("freeze");
         }
-        if (aim.leave(it).isGiven()) {
+        if (aim.permission(it).isGranted()) {
             open.add("aim");
         }
-        if (change.leave(it).isGiven()) {
+        if (change.permission(it).isGranted()) {
             open.add("change");
         }
         return open;
