@@ -20,7 +20,20 @@ import org.springframework.web.context.request.ServletRequestAttributes;
  */
 public final class ReadOnce {
 
+    private static final String READING = ReadOnce.class.getName() + ".reading";
+
     private ReadOnce() {}
+
+    /** Caches repeated reads during this work as well. The work must not change anything. */
+    public static <T> T during(Supplier<T> work) {
+        RequestAttributes request = RequestContextHolder.currentRequestAttributes();
+        request.setAttribute(READING, true, RequestAttributes.SCOPE_REQUEST);
+        try {
+            return work.get();
+        } finally {
+            request.removeAttribute(READING, RequestAttributes.SCOPE_REQUEST);
+        }
+    }
 
     /** @param of who asks, and about what; two that are alike are given the same answer */
     @SuppressWarnings("unchecked")
@@ -88,7 +101,7 @@ public final class ReadOnce {
     /** The page that is looked at, or null where something is done. */
     static @Nullable RequestAttributes page() {
         return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes request
-                        && request.getRequest().getMethod().equals("GET")
+                        && (request.getRequest().getMethod().equals("GET") || request.getRequest().getAttribute(READING) != null)
                 ? request
                 : null;
     }

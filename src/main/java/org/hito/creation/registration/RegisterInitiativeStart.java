@@ -20,7 +20,7 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.WorkingDays;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.hito.workflow.task.StartForm;
 import org.hito.workflow.task.StartForms;
 import org.hito.workflow.task.TaskForms;

@@ -15,7 +15,7 @@ import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.NotFound;
 import org.hito.workflow.engine.DeployedForms;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.hito.workflow.task.StartForms;
 import org.hito.workflow.task.TaskForms;
 import org.hito.workflow.task.Topic;

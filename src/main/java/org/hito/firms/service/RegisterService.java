@@ -9,7 +9,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Ids;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.hito.workflow.task.StartForm;
 import org.hito.workflow.task.StartForms;
 import org.hito.workflow.task.TaskForms;

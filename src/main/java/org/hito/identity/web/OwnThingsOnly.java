@@ -3,6 +3,7 @@ package org.hito.identity.web;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import org.hito.command.CommandHandler;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.People;
 import org.hito.platform.Actor;
@@ -58,7 +59,7 @@ class OwnThingsOnly implements HandlerInterceptor, WebMvcConfigurer {
 
     private static boolean isOpen(HandlerMethod method) {
         return method.hasMethodAnnotation(OpenToFirms.class)
-                || AnnotatedElementUtils.hasAnnotation(method.getBeanType(), OpenToFirms.class)
+                || AnnotatedElementUtils.hasAnnotation(CommandHandler.declaringType(method), OpenToFirms.class)
                 || ErrorController.class.isAssignableFrom(method.getBeanType());
     }
 }

@@ -11,7 +11,7 @@ import org.hito.initiative.TeamAccess;
 import org.hito.platform.BadInput;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.hito.workflow.task.StartForm;
 import org.hito.workflow.task.StartForms;
 import org.hito.workflow.task.TaskForms;

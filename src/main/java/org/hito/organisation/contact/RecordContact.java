@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.hito.workflow.task.StartForm;
 import org.hito.workflow.task.StartForms;
 import org.hito.workflow.task.TaskForms;

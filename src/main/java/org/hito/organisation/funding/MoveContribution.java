@@ -15,7 +15,7 @@ import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.hito.workflow.task.StartForms;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;

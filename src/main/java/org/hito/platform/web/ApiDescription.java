@@ -2,13 +2,10 @@ package org.hito.platform.web;
 
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.OpenAPI;
-import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.info.Info;
 import io.swagger.v3.oas.models.info.License;
 import io.swagger.v3.oas.models.media.ArraySchema;
-import io.swagger.v3.oas.models.media.Content;
 import io.swagger.v3.oas.models.media.IntegerSchema;
-import io.swagger.v3.oas.models.media.MediaType;
 import io.swagger.v3.oas.models.media.ObjectSchema;
 import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.media.StringSchema;
@@ -17,8 +14,7 @@ import io.swagger.v3.oas.models.responses.ApiResponse;
 import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
 import java.net.URI;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.List;
 import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
 import org.springdoc.core.customizers.GlobalOperationCustomizer;
 import org.springdoc.core.customizers.ServerBaseUrlCustomizer;
@@ -37,7 +33,6 @@ import tools.jackson.databind.node.ObjectNode;
 class ApiDescription {
 
     private static final String BEARER = "bearer";
-    private static final String PROBLEM = "Problem";
 
     static {
         SpringDocUtils.getConfig()
@@ -67,7 +62,7 @@ class ApiDescription {
                                         .type(SecurityScheme.Type.HTTP)
                                         .scheme("basic")
                                         .description("Name and password, for POST /api/tokens only"))
-                        .addSchemas(PROBLEM, problem()))
+                        .addSchemas(ApiConventions.PROBLEM, problem()))
                 .addSecurityItem(new SecurityRequirement().addList(BEARER));
     }
 
@@ -97,14 +92,14 @@ class ApiDescription {
                     && handler.getMethod().getName().equals("make");
             if (open) {
                 operation.addSecurityItem(new SecurityRequirement().addList("basic"));
+                operation.getResponses().addApiResponse("429", ApiConventions.error("Too many failed tries"));
             }
             ApiResponse made = makes(handler) ? operation.getResponses().remove("200") : null;
             if (made != null) {
                 operation.getResponses().addApiResponse("201", made.description("Created"));
             }
-            refusals(operation, handler, open)
-                    .forEach((status, meaning) ->
-                            operation.getResponses().computeIfAbsent(status, it -> refusal(meaning)));
+            operation.setTags(List.of(ApiConventions.tag(handler.getBeanType())));
+            ApiConventions.addErrorResponses(operation, !handler.hasMethodAnnotation(GetMapping.class));
             return operation;
         };
     }
@@ -134,7 +129,7 @@ class ApiDescription {
                         operation
                                 .getResponses()
                                 .addApiResponse(
-                                        "429", refusal("Rate limit exceeded; Retry-After says when to try again"));
+                                        "429", ApiConventions.error("Rate limit exceeded; Retry-After says when to try again"));
                     }
                 }));
     }
@@ -149,35 +144,6 @@ class ApiDescription {
     private static boolean makes(HandlerMethod handler) {
         return handler.hasMethodAnnotation(PostMapping.class)
                 && handler.getMethod().getReturnType() == ResponseEntity.class;
-    }
-
-    private static Map<String, String> refusals(Operation operation, HandlerMethod handler, boolean open) {
-        Map<String, String> refusals = new TreeMap<>(Map.of(
-                "400", "Malformed JSON or parameter",
-                "401", "Not signed in",
-                "403", "Visible, but not allowed for the role",
-                "404", "Unknown, or not visible to the caller"));
-        if (!handler.hasMethodAnnotation(GetMapping.class)) {
-            refusals.put("409", "The state has moved on");
-        }
-        if (open) {
-            refusals.put("429", "Too many failed tries");
-        }
-        if (operation.getRequestBody() != null) {
-            refusals.put("413", "Too large");
-            refusals.put("415", "Wrong type of content");
-            refusals.put("422", "The form has errors, all of them named");
-        }
-        return refusals;
-    }
-
-    private static ApiResponse refusal(String meaning) {
-        return new ApiResponse()
-                .description(meaning)
-                .content(new Content()
-                        .addMediaType(
-                                "application/problem+json",
-                                new MediaType().schema(new Schema<>().$ref("#/components/schemas/" + PROBLEM))));
     }
 
     /** The document depends on where Hito lies below its server, not on which name that is asked by. */

@@ -16,7 +16,7 @@ import org.hito.project.register.Projects;
 import org.hito.project.register.WorkingGroup;
 import org.hito.project.register.WorkingGroups;
 import org.hito.workflow.task.InboxTasks;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.hito.workflow.task.StartForms;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;

@@ -20,7 +20,7 @@ import org.hito.publication.page.KnownFigures;
 import org.hito.publication.page.PublicFigures;
 import org.hito.publication.page.PublicPage;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.hito.workflow.task.StartForm;
 import org.hito.workflow.task.StartForms;
 import org.hito.workflow.task.TaskForms;

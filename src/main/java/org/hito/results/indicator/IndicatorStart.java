@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.hito.workflow.task.StartForm;
 import org.hito.workflow.task.StartForms;
 import org.hito.workflow.task.TaskForms;

@@ -2,27 +2,24 @@ package org.hito.workflow.task;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.command.InputChecks;
+import org.hito.command.SentForm;
 import org.hito.document.Documents;
 import org.hito.form.FieldError;
 import org.hito.form.FormData;
 import org.hito.form.FormInvalid;
 import org.hito.form.FormOutcome;
 import org.hito.form.FormSchema;
-import org.hito.platform.AfterRequest;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.InvalidData;
 import org.hito.workflow.known.FilesGivenOnce;
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.MessageSource;
-import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -32,13 +29,13 @@ import tools.jackson.databind.node.ObjectNode;
 public class FormSubmission {
 
     private final Documents documents;
-    private final MessageSource messages;
+    private final InputChecks checks;
     private final JsonMapper json;
     private final CommunityCalendar calendar;
 
-    FormSubmission(Documents documents, MessageSource messages, JsonMapper json, CommunityCalendar calendar) {
+    FormSubmission(Documents documents, InputChecks checks, JsonMapper json, CommunityCalendar calendar) {
         this.documents = documents;
-        this.messages = messages;
+        this.checks = checks;
         this.json = json;
         this.calendar = calendar;
     }
@@ -127,22 +124,7 @@ public class FormSubmission {
 
     /** Refuses if there are errors in what came with a form or an act of that name. */
     public void refuse(String form, List<FieldError> errors) {
-        if (!errors.isEmpty()) {
-            FormInvalid invalid = invalid(form, errors);
-            // most pages tell it beside the fields
-            AfterRequest.told(invalid);
-            throw invalid;
-        }
-    }
-
-    private FormInvalid invalid(String form, List<FieldError> errors) {
-        Locale locale = LocaleContextHolder.getLocale();
-        return new FormInvalid(
-                form,
-                errors,
-                errors.stream()
-                        .map(it -> new InvalidData.Error(it.field(), it.code(), it.message(messages, locale)))
-                        .toList());
+        checks.reject(form, errors);
     }
 
     private FormOutcome check(FormSchema schema, ObjectNode sent, @Nullable ObjectNode initial, FormData.Mode mode) {

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.form.FormData;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -22,7 +21,7 @@ public class StartDrafts {
     /** A draft and when it was kept. */
     public record Draft(ObjectNode data, Instant savedAt) {}
 
-    private final StartForms forms;
+    private final FormCommands forms;
     private final FormSubmission submission;
     private final JdbcClient jdbc;
     private final JsonMapper json;
@@ -30,7 +29,7 @@ public class StartDrafts {
     private final Clock clock;
 
     StartDrafts(
-            StartForms forms,
+            FormCommands forms,
             FormSubmission submission,
             JdbcClient jdbc,
             JsonMapper json,
@@ -46,7 +45,7 @@ public class StartDrafts {
 
     /** The form, for those who may begin what it begins. */
     public TaskForms.Handed handed(String form, @Nullable UUID about) {
-        return forms.find(form, about).orElseThrow(() -> new NotFound("problem.form-not-found"));
+        return forms.form(form, about, false);
     }
 
     public Optional<Draft> find(TaskForms.Handed handed) {

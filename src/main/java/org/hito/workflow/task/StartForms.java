@@ -1,5 +1,6 @@
 package org.hito.workflow.task;
 
+import org.hito.command.SentForm;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

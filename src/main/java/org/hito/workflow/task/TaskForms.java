@@ -243,6 +243,11 @@ public class TaskForms {
         return handler.submitted(task, form);
     }
 
+    /** The newest version of a command's form, with its initial data and options. */
+    Handed blank(String formId, FormPrefill prefill, @Nullable UUID about) {
+        return handed(forms.latest(formId), prefill, json.createObjectNode(), null, new Topic(about, null), NOTHING);
+    }
+
     /** A start form, for those who may begin what it begins. */
     public Optional<Handed> start(String formId, @Nullable UUID about) {
         return Optional.ofNullable(startForms.get(formId))

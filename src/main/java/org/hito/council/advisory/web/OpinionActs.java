@@ -13,7 +13,7 @@ import org.hito.council.advisory.OpinionRequest;
 import org.hito.council.advisory.OpinionStanding;
 import org.hito.workflow.task.Act;
 import org.hito.workflow.task.FormSubmission;
-import org.hito.workflow.task.SentGrounds;
+import org.hito.command.SentGrounds;
 import org.springframework.stereotype.Component;
 
 /** Acts on a consultation, the same for page and interface. */

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.workflow.task.SentGrounds;
+import org.hito.command.SentGrounds;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;

@@ -6,7 +6,7 @@ import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.workflow.task.ActTold;
 import org.hito.workflow.task.MyTasks;
-import org.hito.workflow.task.SentGrounds;
+import org.hito.command.SentGrounds;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;

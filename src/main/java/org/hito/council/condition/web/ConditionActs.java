@@ -18,8 +18,8 @@ import org.hito.form.FieldError;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.Act;
 import org.hito.workflow.task.FormSubmission;
-import org.hito.workflow.task.SentAct;
-import org.hito.workflow.task.SentGrounds;
+import org.hito.command.SentAct;
+import org.hito.command.SentGrounds;
 import org.springframework.stereotype.Component;
 
 /** Acts on a condition, the same for page and interface. */

@@ -27,7 +27,7 @@ import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.hito.workflow.task.StartForm;
 import org.hito.workflow.task.StartForms;
 import org.hito.workflow.task.TaskForms;

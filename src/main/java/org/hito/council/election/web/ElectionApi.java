@@ -5,7 +5,7 @@ import org.hito.council.election.process.AskToChooseStart;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.platform.Ids;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PathVariable;

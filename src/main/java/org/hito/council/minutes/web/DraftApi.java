@@ -8,7 +8,7 @@ import org.hito.council.minutes.WordPointStart;
 import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
 import org.hito.workflow.task.FormSubmission;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;

@@ -15,7 +15,7 @@ import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.FormSubmission;
 import org.hito.workflow.task.FormTextSource;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;

@@ -9,8 +9,8 @@ import org.hito.council.round.RoundList;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.Act;
 import org.hito.workflow.task.FormSubmission;
-import org.hito.workflow.task.SentAct;
-import org.hito.workflow.task.SentGrounds;
+import org.hito.command.SentAct;
+import org.hito.command.SentGrounds;
 import org.springframework.stereotype.Component;
 
 /** Acts on a round that are open at any time, the same for page and interface. */

@@ -21,7 +21,7 @@ import org.hito.platform.NotFound;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.workflow.task.FormSubmission;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;

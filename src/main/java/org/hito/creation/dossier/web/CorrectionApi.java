@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.creation.dossier.Corrections;
 import org.hito.platform.Ids;
 import org.hito.workflow.task.FormSubmission;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.hito.workflow.task.TaskForms;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;

@@ -4,7 +4,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.hito.form.FormInvalid;
 import org.hito.platform.Ids;
-import org.hito.workflow.task.SentAct;
+import org.hito.command.SentAct;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.PathVariable;

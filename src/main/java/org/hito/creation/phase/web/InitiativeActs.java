@@ -14,7 +14,7 @@ import org.hito.initiative.TeamRole;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.Act;
 import org.hito.workflow.task.FormSubmission;
-import org.hito.workflow.task.SentAct;
+import org.hito.command.SentAct;
 import org.springframework.stereotype.Component;
 
 /** Acts of a director outside of tasks, the same for page and interface. */

@@ -13,7 +13,7 @@ import org.hito.firms.encounter.Guest;
 import org.hito.firms.encounter.InviteFirms;
 import org.hito.firms.encounter.NoteGuest;
 import org.hito.platform.PageOf;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;

@@ -13,7 +13,7 @@ import org.hito.organisation.overview.Glance;
 import org.hito.organisation.register.AboutOrganisation.Section;
 import org.hito.organisation.register.Organisation;
 import org.hito.platform.Ids;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;

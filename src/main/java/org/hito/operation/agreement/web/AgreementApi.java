@@ -6,7 +6,7 @@ import org.hito.operation.agreement.ReadAgreement;
 import org.hito.operation.agreement.SignAgreement;
 import org.hito.operation.agreement.WriteAgreement;
 import org.hito.platform.Ids;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;

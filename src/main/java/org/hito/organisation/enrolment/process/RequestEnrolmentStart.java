@@ -16,7 +16,7 @@ import org.hito.platform.NotFound;
 import org.hito.platform.TaxId;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.hito.workflow.task.StartForm;
 import org.hito.workflow.task.StartForms;
 import org.hito.workflow.task.TaskForms;

@@ -8,7 +8,7 @@ import org.hito.platform.PageOf;
 import org.hito.project.group.FormWorkingGroup;
 import org.hito.project.group.web.GroupViews.GroupView;
 import org.hito.project.register.WorkingGroup;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;

@@ -17,7 +17,7 @@ import org.hito.project.money.RecordSpending;
 import org.hito.project.money.Spending;
 import org.hito.project.money.Spendings;
 import org.hito.project.register.ProjectAccess;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;

@@ -11,7 +11,7 @@ import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.project.register.ProjectList;
 import org.hito.project.register.ProjectSummary;
 import org.hito.project.register.web.AskedProjects;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;

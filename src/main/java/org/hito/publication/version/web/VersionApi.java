@@ -14,7 +14,7 @@ import org.hito.publication.version.SubmitPage;
 import org.hito.publication.version.VersionStatus;
 import org.hito.publication.version.Versions;
 import org.hito.publication.version.WithdrawPage;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;

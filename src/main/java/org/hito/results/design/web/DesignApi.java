@@ -10,7 +10,7 @@ import org.hito.results.design.DesignEvaluation;
 import org.hito.results.design.DesignedPart;
 import org.hito.results.design.EvaluationDesign;
 import org.hito.results.design.EvaluationDesigns;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;

@@ -27,7 +27,7 @@ import org.hito.results.measurement.RecordLines;
 import org.hito.results.measurement.RecordMeasurement;
 import org.hito.results.reading.ReadIndicator;
 import org.hito.results.reading.ReadIndicators;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;

@@ -3,7 +3,7 @@ package org.hito.workflow.task.web;
 import java.util.UUID;
 import org.hito.platform.NotFound;
 import org.hito.workflow.task.FormSubmission;
-import org.hito.workflow.task.SentForm;
+import org.hito.command.SentForm;
 import org.hito.workflow.task.StartDrafts;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;

@@ -2,17 +2,17 @@ package org.hito.workflow.task.web;
 
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.SentForm;
 import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
-import org.hito.platform.NotFound;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.workflow.task.CompleteTask;
+import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.FormSubmission;
 import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.MyTasks.TaskView;
-import org.hito.workflow.task.SentForm;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -43,13 +43,15 @@ class TaskApi {
     private final HandleTask handle;
     private final CompleteTask complete;
     private final TaskForms forms;
+    private final FormCommands commands;
     private final FormSubmission submission;
 
-    TaskApi(MyTasks tasks, HandleTask handle, CompleteTask complete, TaskForms forms, FormSubmission submission) {
+    TaskApi(MyTasks tasks, HandleTask handle, CompleteTask complete, TaskForms forms, FormCommands commands, FormSubmission submission) {
         this.tasks = tasks;
         this.handle = handle;
         this.complete = complete;
         this.forms = forms;
+        this.commands = commands;
         this.submission = submission;
     }
 
@@ -120,7 +122,6 @@ class TaskApi {
             @RequestParam(required = false) @Nullable UUID initiative,
             @RequestParam(required = false) @Nullable UUID body,
             @RequestParam(required = false) @Nullable UUID about) {
-        return FormView.of(forms.offered(formId, initiative != null ? initiative : body != null ? body : about)
-                .orElseThrow(() -> new NotFound("problem.form-not-found")));
+        return FormView.of(commands.form(formId, initiative != null ? initiative : body != null ? body : about, true));
     }
 }

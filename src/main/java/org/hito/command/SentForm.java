@@ -1,4 +1,4 @@
-package org.hito.workflow.task;
+package org.hito.command;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.swagger.v3.oas.annotations.media.Schema;

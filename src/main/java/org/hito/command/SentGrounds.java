@@ -1,4 +1,4 @@
-package org.hito.workflow.task;
+package org.hito.command;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record SentGrounds(
         @Nullable String grounds,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) {
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {
 
     public static SentGrounds of(@Nullable String grounds) {
         return new SentGrounds(grounds, null);

@@ -1,4 +1,4 @@
-package org.hito.workflow.task;
+package org.hito.command;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record SentAct(
         @Nullable String grounds,
         @Schema(format = "date") @Nullable String until,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) {
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {
 
     public static SentAct of(@Nullable String grounds, @Nullable String until) {
         return new SentAct(grounds, until, null);

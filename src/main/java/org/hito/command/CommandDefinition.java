@@ -1,0 +1,132 @@
+package org.hito.command;
+
+import java.lang.reflect.Type;
+import java.net.URI;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.hito.platform.ReadOnce;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.ResolvableType;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
+import org.springframework.util.StringUtils;
+
+/**
+ * A command together with everything that follows from its declaration.
+ *
+ * @param page null if only the API offers the command
+ * @param responseType the type of the API response, or null if it has no body
+ * @param view converts the result, or else the changed subject, to the API response
+ */
+public record CommandDefinition<S, R>(
+        Command<S, R> command,
+        Class<?> type,
+        CommandRoute route,
+        @Nullable Route page,
+        Route api,
+        Class<?> subjectType,
+        SubjectLoader<S> subjects,
+        @Nullable Type responseType,
+        UnaryOperator<Object> view) {
+
+    private static final SubjectLoader<None> NO_SUBJECT = new SubjectLoader<>() {
+        @Override
+        public None find(Target target) {
+            return None.NONE;
+        }
+
+        @Override
+        public String page(None subject) {
+            return "/";
+        }
+    };
+
+    @SuppressWarnings("unchecked")
+    static <S, R> CommandDefinition<S, R> of(
+            Command<S, R> command, List<SubjectLoader<?>> loaders, List<ApiView<?, ?>> views) {
+        Class<?> type = AopUtils.getTargetClass(command);
+        CommandRoute route = type.getAnnotation(CommandRoute.class);
+        if (route == null || route.page().isEmpty() && route.api().isEmpty()) {
+            throw new IllegalStateException(type.getName() + " needs a @CommandRoute with a page or an API route");
+        }
+        Type subject = argument(command, Command.class, 0);
+        Type result = argument(command, Command.class, 1);
+        Type returned = result == None.class ? subject : result;
+        Object loader = subject == None.class
+                ? NO_SUBJECT
+                : collaborator(command, loaders, SubjectLoader.class, subject)
+                        .orElseThrow(() -> new IllegalStateException(
+                                type.getName() + " needs a SubjectLoader for " + subject.getTypeName()));
+        Optional<ApiView<Object, Object>> view =
+                collaborator(command, views, ApiView.class, returned).map(it -> (ApiView<Object, Object>) it);
+        return new CommandDefinition<>(
+                command,
+                type,
+                route,
+                route.page().isEmpty() ? null : Route.parse("POST " + route.page()),
+                Route.parse(route.api().isEmpty() ? "POST /api" + route.page() : route.api()),
+                ResolvableType.forType(subject).toClass(),
+                (SubjectLoader<S>) loader,
+                route.status() == HttpStatus.NO_CONTENT
+                        ? null
+                        : view.map(it -> argument(it, ApiView.class, 1)).orElse(returned),
+                it -> view.map(found -> found.view(it)).orElse(it));
+    }
+
+    /** The command itself if it has this role, or else the only other bean that has the role for this type. */
+    private static Optional<Object> collaborator(Object command, List<?> beans, Class<?> role, Type type) {
+        if (role.isInstance(command)) {
+            return Optional.of(command);
+        }
+        List<?> found = beans.stream()
+                .filter(it -> !(it instanceof Command) && argument(it, role, 0).equals(type))
+                .toList();
+        if (found.size() > 1) {
+            throw new IllegalStateException("More than one " + role.getSimpleName() + " for " + type + ": " + found);
+        }
+        return found.isEmpty() ? Optional.empty() : Optional.of(found.get(0));
+    }
+
+    private static Type argument(Object bean, Class<?> role, int index) {
+        return resolved(ResolvableType.forClass(AopUtils.getTargetClass(bean)).as(role).getGeneric(index)).getType();
+    }
+
+    private static ResolvableType resolved(ResolvableType type) {
+        return type.hasGenerics()
+                ? ResolvableType.forClassWithGenerics(
+                        type.toClass(),
+                        Arrays.stream(type.getGenerics()).map(CommandDefinition::resolved).toArray(ResolvableType[]::new))
+                : ResolvableType.forClass(type.toClass());
+    }
+
+    public String operationId() {
+        return route.operation().isEmpty() ? StringUtils.uncapitalize(type.getSimpleName()) : route.operation();
+    }
+
+    /** The page to return to, without a notice. */
+    public Redirect back(S subject, Target target) {
+        return new Redirect(route.back().isEmpty() ? subjects.page(subject) : target.expand(route.back()), Map.of());
+    }
+
+    /** Where the browser goes after success. */
+    public Redirect redirect(S subject, R result, Target target) {
+        Redirect back = back(subject, target);
+        return command.redirect(subject, result, route.notice().isEmpty() ? back : back.notice(route.notice()));
+    }
+
+    /** The API response after success. Nothing changes any more, so repeated reads are cached as on a page. */
+    public ResponseEntity<Object> response(R result, Target target) {
+        ResponseEntity.BodyBuilder response = ResponseEntity.status(route.status());
+        String location = command.location(result);
+        if (location != null) {
+            response.location(URI.create(location));
+        }
+        return responseType == null
+                ? response.build()
+                : response.body(ReadOnce.during(() -> view.apply(result == None.NONE ? subjects.find(target) : result)));
+    }
+}

@@ -1,0 +1,84 @@
+package org.hito.command;
+
+import io.swagger.v3.oas.models.OpenAPI;
+import io.swagger.v3.oas.models.Operation;
+import io.swagger.v3.oas.models.PathItem;
+import io.swagger.v3.oas.models.media.Content;
+import io.swagger.v3.oas.models.media.MediaType;
+import io.swagger.v3.oas.models.media.Schema;
+import io.swagger.v3.oas.models.parameters.PathParameter;
+import io.swagger.v3.oas.models.parameters.QueryParameter;
+import io.swagger.v3.oas.models.parameters.RequestBody;
+import io.swagger.v3.oas.models.responses.ApiResponse;
+import io.swagger.v3.oas.models.responses.ApiResponses;
+import java.lang.reflect.Type;
+import org.hito.platform.web.ApiConventions;
+import org.jspecify.annotations.Nullable;
+import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
+import org.springdoc.core.utils.SpringDocAnnotationsUtils;
+import org.springframework.stereotype.Component;
+
+/** Adds an operation for each command to the OpenAPI document. */
+@Component
+class CommandOperations implements GlobalOpenApiCustomizer {
+
+    private final Commands commands;
+
+    CommandOperations(Commands commands) {
+        this.commands = commands;
+    }
+
+    @Override
+    public void customise(OpenAPI document) {
+        for (CommandDefinition<?, ?> definition : commands.all()) {
+            Route api = definition.api();
+            document.getPaths()
+                    .computeIfAbsent(api.path(), path -> new PathItem())
+                    .operation(PathItem.HttpMethod.valueOf(api.method().name()), operation(definition, document));
+        }
+    }
+
+    private static Operation operation(CommandDefinition<?, ?> definition, OpenAPI document) {
+        CommandRoute route = definition.route();
+        Operation operation = new Operation()
+                .operationId(definition.operationId())
+                .summary(route.summary())
+                .addTagsItem(ApiConventions.tag(definition.type()));
+        definition.api().variables().forEach((name, type) ->
+                operation.addParametersItem(new PathParameter().name(name).schema(schema(type, document))));
+        for (String name : route.query()) {
+            operation.addParametersItem(new QueryParameter().name(name).required(false).schema(schema(String.class, document)));
+        }
+        Class<?> body = bodyType(definition);
+        if (body != null) {
+            operation.requestBody(new RequestBody()
+                    .content(content("application/json", body, document))
+                    .required(route.optionalBody() ? null : true));
+        }
+        ApiResponse success = new ApiResponse().description(route.status().getReasonPhrase());
+        Type response = definition.responseType();
+        if (response != null) {
+            success.content(content("*/*", response, document));
+        }
+        operation.responses(new ApiResponses().addApiResponse(String.valueOf(route.status().value()), success));
+        ApiConventions.addErrorResponses(operation, true);
+        return operation;
+    }
+
+    private static @Nullable Class<?> bodyType(CommandDefinition<?, ?> definition) {
+        if (definition.command() instanceof ButtonCommand) {
+            return null;
+        }
+        return definition.command() instanceof InputCommand
+                ? InputReader.parameter(definition).getParameterType()
+                : SentForm.class;
+    }
+
+    private static Content content(String mediaType, Type type, OpenAPI document) {
+        return new Content().addMediaType(mediaType, new MediaType().schema(schema(type, document)));
+    }
+
+    private static Schema<?> schema(Type type, OpenAPI document) {
+        return SpringDocAnnotationsUtils.extractSchema(document.getComponents(), type, null, null, document.getSpecVersion());
+    }
+}

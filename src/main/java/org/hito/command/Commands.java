@@ -1,0 +1,116 @@
+package org.hito.command;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.hito.platform.PastMoment;
+import org.hito.platform.Permission;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Knows all commands, runs them, and says which of them the current user may run. */
+@Component
+public class Commands {
+
+    /** Loaded on first use, because most commands depend on beans that depend on this one. */
+    private final SingletonSupplier<Map<Class<?>, CommandDefinition<?, ?>>> definitions;
+
+    private final InputChecks checks;
+    private final TransactionTemplate transaction;
+
+    Commands(
+            ObjectProvider<Command<?, ?>> commands,
+            ObjectProvider<SubjectLoader<?>> loaders,
+            ObjectProvider<ApiView<?, ?>> views,
+            InputChecks checks,
+            TransactionTemplate transaction) {
+        this.definitions = SingletonSupplier.of(() -> {
+            List<SubjectLoader<?>> allLoaders = loaders.stream().toList();
+            List<ApiView<?, ?>> allViews = views.stream().toList();
+            Map<Class<?>, CommandDefinition<?, ?>> all = new LinkedHashMap<>();
+            commands.orderedStream()
+                    .forEach(it -> all.put(AopUtils.getTargetClass(it), CommandDefinition.of(it, allLoaders, allViews)));
+            return all;
+        });
+        this.checks = checks;
+        this.transaction = transaction;
+    }
+
+    public Collection<CommandDefinition<?, ?>> all() {
+        return definitions.obtain().values();
+    }
+
+    @SuppressWarnings("unchecked")
+    public <S, R> CommandDefinition<S, R> definition(Class<? extends Command<S, R>> type) {
+        return (CommandDefinition<S, R>) Objects.requireNonNull(definitions.obtain().get(type), type::getName);
+    }
+
+    /** The {@code may} entries of the commands that the current user may run on this record now. */
+    @SuppressWarnings("unchecked")
+    public <S> List<String> may(S subject) {
+        return all().stream()
+                .filter(it -> it.subjectType().isInstance(subject) && !it.route().may().isEmpty())
+                .filter(it -> permits((Command<S, ?>) it.command(), subject))
+                .map(it -> it.route().may())
+                .distinct()
+                .toList();
+    }
+
+    /** Whether a page should offer this command. */
+    @SuppressWarnings("unchecked")
+    public <S> boolean permits(Class<? extends Command<S, ?>> type, S subject) {
+        return permits((Command<S, ?>) Objects.requireNonNull(definitions.obtain().get(type)).command(), subject);
+    }
+
+    /** Nothing is permitted while a past date is being read. */
+    private static <S> boolean permits(Command<S, ?> command, S subject) {
+        return PastMoment.read() == null
+                && command.permission(subject).isGranted()
+                && command.precondition(subject).isGranted();
+    }
+
+    public <S, R> R run(Class<? extends ButtonCommand<S, R>> type, Target target) {
+        CommandDefinition<S, R> definition = definition(type);
+        return execute(definition, target, subject -> effect(definition, subject, None.NONE));
+    }
+
+    public <S, I, R> R run(Class<? extends InputCommand<S, I, R>> type, Target target, I input) {
+        CommandDefinition<S, R> definition = definition(type);
+        return execute(definition, target, subject -> effect(definition, subject, input));
+    }
+
+    /** Locks the subject, checks the permission and applies the effect, in one transaction. Every command runs here. */
+    public <S, T> T execute(CommandDefinition<S, ?> definition, Target target, Function<S, T> effect) {
+        Supplier<T> steps = () -> {
+            S subject = definition.subjects().lock(target);
+            definition.command().permission(subject).require();
+            return effect.apply(subject);
+        };
+        return definition.route().transactional()
+                ? Objects.requireNonNull(transaction.execute(status -> steps.get()))
+                : steps.get();
+    }
+
+    /** The effect of a button command or an input command. */
+    @SuppressWarnings("unchecked")
+    <S, R> R effect(CommandDefinition<S, R> definition, S subject, Object input) {
+        Command<S, R> command = definition.command();
+        Permission precondition = command.precondition(subject);
+        if (command instanceof ButtonCommand<S, R> button) {
+            precondition.require();
+            return button.execute(subject);
+        }
+        InputCheck check = checks.start(definition.route().name(), input, precondition);
+        R result = ((InputCommand<S, Object, R>) command).execute(subject, input, check);
+        // Rolls the effect back if the command did not validate.
+        check.validate();
+        return result;
+    }
+}

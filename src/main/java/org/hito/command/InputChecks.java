@@ -1,0 +1,63 @@
+package org.hito.command;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.hito.form.FieldError;
+import org.hito.form.FormInvalid;
+import org.hito.platform.AfterRequest;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.InvalidData;
+import org.hito.platform.Permission;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+
+/** Starts the validation of a command's input, and rejects invalid input with translated messages. */
+@Component
+public class InputChecks {
+
+    private final MessageSource messages;
+    private final CommunityCalendar calendar;
+
+    InputChecks(MessageSource messages, CommunityCalendar calendar) {
+        this.messages = messages;
+        this.calendar = calendar;
+    }
+
+    /** For input that is validated outside a command, such as that of a preview. */
+    public InputCheck start(String name, Object input) {
+        return start(name, input, Permission.granted());
+    }
+
+    InputCheck start(String name, Object input, Permission precondition) {
+        InputCheck check = new InputCheck(calendar, errors -> {
+            reject(name, errors);
+            precondition.require();
+        });
+        Map<String, @Nullable Object> unknown = input instanceof ExtraKeys extra ? extra.others() : null;
+        if (unknown != null) {
+            unknown.keySet().stream().sorted().forEach(key -> check.add(FieldError.of(key, "unknown")));
+        }
+        return check;
+    }
+
+    /** Throws {@link FormInvalid} if there are errors in the input of the named form or command. */
+    public void reject(String name, List<FieldError> errors) {
+        if (errors.isEmpty()) {
+            return;
+        }
+        Locale locale = LocaleContextHolder.getLocale();
+        FormInvalid invalid = new FormInvalid(
+                name,
+                List.copyOf(errors),
+                errors.stream()
+                        .map(it -> new InvalidData.Error(it.field(), it.code(), it.message(messages, locale)))
+                        .toList());
+        // Most pages show the errors beside the fields, so the error handler that logs rejections never sees them.
+        AfterRequest.told(invalid);
+        throw invalid;
+    }
+}

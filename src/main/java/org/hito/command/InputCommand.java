@@ -1,0 +1,20 @@
+package org.hito.command;
+
+import org.jspecify.annotations.Nullable;
+
+
+/**
+ * A command with a few fields that are part of another page.
+ *
+ * @param <I> a record that is read from the JSON body, or from the page's parameters of the same names
+ */
+public interface InputCommand<S, I, R> extends Command<S, R> {
+
+    /** Reads the fields through the check, calls {@link InputCheck#validate}, and then applies the effect. */
+    R execute(S subject, I input, InputCheck check);
+
+    /** Builds the input where the page's fields differ from the API's. Null binds the parameters by name. */
+    default @Nullable I fromPage(Target target) {
+        return null;
+    }
+}

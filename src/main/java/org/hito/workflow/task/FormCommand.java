@@ -1,0 +1,32 @@
+package org.hito.workflow.task;
+
+import org.hito.command.Command;
+import org.hito.command.Target;
+import org.springframework.ui.Model;
+
+/** A command whose input is a Camunda form with a page of its own. Annotate it with {@link CommandForm} as well. */
+public interface FormCommand<S, R> extends Command<S, R> {
+
+    /** The form's initial data and options. */
+    default FormPrefill prefill(S subject) {
+        return FormPrefill.NONE;
+    }
+
+    /** Calls {@link FormInput#validate}, and then applies the effect. */
+    R execute(S subject, FormInput input);
+
+    /** Changes the form beyond its prefill, wherever it is shown or validated. */
+    default TaskForms.Handed adjust(TaskForms.Handed form, S subject) {
+        return form;
+    }
+
+    /** Applies the query parameters of the link that opened the page. */
+    default TaskForms.Handed preselect(TaskForms.Handed form, S subject, Target target) {
+        return form;
+    }
+
+    /** Changes the page around the form, for example by adding warnings or model attributes. */
+    default StartFormPage.Around layout(StartFormPage.Around standard, S subject, Model model) {
+        return standard;
+    }
+}
