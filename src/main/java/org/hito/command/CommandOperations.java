@@ -12,6 +12,7 @@ import io.swagger.v3.oas.models.parameters.RequestBody;
 import io.swagger.v3.oas.models.responses.ApiResponse;
 import io.swagger.v3.oas.models.responses.ApiResponses;
 import java.lang.reflect.Type;
+import java.util.Set;
 import org.hito.platform.web.ApiConventions;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
@@ -30,12 +31,19 @@ class CommandOperations implements GlobalOpenApiCustomizer {
 
     @Override
     public void customise(OpenAPI document) {
+        Set<String> before = Set.copyOf(document.getComponents().getSchemas().keySet());
         for (CommandDefinition<?, ?> definition : commands.all()) {
             Route api = definition.api();
             document.getPaths()
                     .computeIfAbsent(api.path(), path -> new PathItem())
                     .operation(PathItem.HttpMethod.valueOf(api.method().name()), operation(definition, document));
         }
+        // Resolving a schema also adds empty placeholders that springdoc left behind for other operations.
+        document.getComponents().getSchemas().entrySet().removeIf(it -> !before.contains(it.getKey()) && isEmpty(it.getValue()));
+    }
+
+    private static boolean isEmpty(Schema<?> schema) {
+        return schema.getProperties() == null && schema.getType() == null && schema.getTypes() == null;
     }
 
     private static Operation operation(CommandDefinition<?, ?> definition, OpenAPI document) {

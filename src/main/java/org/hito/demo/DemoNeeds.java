@@ -9,6 +9,7 @@ import org.hito.firms.need.Need;
 import org.hito.firms.need.Needs;
 import org.hito.firms.question.RecordOutcome;
 import org.hito.form.FormOption;
+import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.TaskForms;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
@@ -26,13 +27,13 @@ class DemoNeeds {
     private final Needs needs;
     private final AnswerNeed answer;
     private final RecordOutcome outcome;
-    private final RecordMarketStep step;
+    private final FormCommands commands;
 
-    DemoNeeds(Needs needs, AnswerNeed answer, RecordOutcome outcome, RecordMarketStep step) {
+    DemoNeeds(Needs needs, AnswerNeed answer, RecordOutcome outcome, FormCommands commands) {
         this.needs = needs;
         this.answer = answer;
         this.outcome = outcome;
-        this.step = step;
+        this.commands = commands;
     }
 
     /** @param data answers to the form, the service by its name */
@@ -54,8 +55,8 @@ class DemoNeeds {
     void step(UUID initiative, ObjectNode data, LocalDate day) {
         String name = data.path(HELPED).asString();
         data.put("reachedOn", day.toString())
-                .put(HELPED, chosen(step.handed(initiative, null), HELPED, it -> it.endsWith(name)));
-        step.submitted(initiative, data);
+                .put(HELPED, chosen(commands.form(RecordMarketStep.class, initiative), HELPED, it -> it.endsWith(name)));
+        commands.submit(RecordMarketStep.class, initiative, data);
     }
 
     private static String chosen(TaskForms.Handed handed, String field, Predicate<String> label) {

@@ -9,6 +9,7 @@ import org.hito.firms.network.JoinNetwork;
 import org.hito.firms.network.LeaveNetwork;
 import org.hito.firms.network.RecordNetworkEvent;
 import org.hito.form.FormOption;
+import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.TaskForms;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
@@ -26,24 +27,12 @@ class DemoNetworks {
 
     private final DemoActs acts;
     private final FirmNetworks networks;
-    private final FoundNetwork found;
-    private final JoinNetwork join;
-    private final LeaveNetwork leave;
-    private final RecordNetworkEvent record;
+    private final FormCommands commands;
 
-    DemoNetworks(
-            DemoActs acts,
-            FirmNetworks networks,
-            FoundNetwork found,
-            JoinNetwork join,
-            LeaveNetwork leave,
-            RecordNetworkEvent record) {
+    DemoNetworks(DemoActs acts, FirmNetworks networks, FormCommands commands) {
         this.acts = acts;
         this.networks = networks;
-        this.found = found;
-        this.join = join;
-        this.leave = leave;
-        this.record = record;
+        this.commands = commands;
     }
 
     /** The story names firms and the network by their names. */
@@ -51,7 +40,7 @@ class DemoNetworks {
         ObjectNode data = it.data();
         if (it.what().equals("network")) {
             data.put("foundedOn", it.day().toString());
-            found.submitted(initiative, named(found.handed(initiative), data, FIRMS));
+            commands.submit(FoundNetwork.class, initiative, named(commands.form(FoundNetwork.class, initiative), data, FIRMS));
             return;
         }
         UUID network = networks.of(initiative).stream()
@@ -61,12 +50,12 @@ class DemoNetworks {
                 .orElseThrow(() -> new IllegalStateException("No network is called " + it.of()));
         data.put(DAY, it.day().toString());
         switch (it.what()) {
-            case "network-join" -> join.submitted(network, named(join.handed(network), data, FIRM));
-            case "network-leave" -> leave.submitted(network, named(leave.handed(network), data, FIRM));
+            case "network-join" -> commands.submit(JoinNetwork.class, network, named(commands.form(JoinNetwork.class, network), data, FIRM));
+            case "network-leave" -> commands.submit(LeaveNetwork.class, network, named(commands.form(LeaveNetwork.class, network), data, FIRM));
             default -> {
-                ObjectNode told = named(record.handed(network), data, FIRMS);
-                record.submitted(network, (ObjectNode) acts.withEvidence(
-                        told, initiative, record.handed(network).reference()));
+                ObjectNode told = named(commands.form(RecordNetworkEvent.class, network), data, FIRMS);
+                commands.submit(RecordNetworkEvent.class, network, (ObjectNode) acts.withEvidence(
+                        told, initiative, commands.form(RecordNetworkEvent.class, network).reference()));
             }
         }
     }

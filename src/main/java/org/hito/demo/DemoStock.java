@@ -18,12 +18,13 @@ import org.hito.firms.service.Services;
 import org.hito.identity.PeopleRegister;
 import org.hito.organisation.funding.Contribution;
 import org.hito.organisation.funding.Contributions;
-import org.hito.organisation.funding.MoveContribution;
-import org.hito.organisation.funding.Movement;
 import org.hito.organisation.funding.RecordContribution;
+import org.hito.organisation.funding.RecordReceipt;
+import org.hito.organisation.funding.SpendContribution;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.PageLimit;
 import org.hito.platform.RefusalLog;
+import org.hito.workflow.task.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -42,8 +43,6 @@ class DemoStock {
     private static final String ORIGIN = "192.0.2.10";
 
     private final DemoActs acts;
-    private final RecordContribution record;
-    private final MoveContribution move;
     private final RegisterService register;
     private final DeliverService deliver;
     private final ChargeList charges;
@@ -61,30 +60,10 @@ class DemoStock {
     private final TransactionTemplate attempt;
     private final Services services;
     private final Map<String, String> registered = new HashMap<>();
+    private final FormCommands commands;
 
-    DemoStock(
-            DemoActs acts,
-            RecordContribution record,
-            MoveContribution move,
-            RegisterService register,
-            DeliverService deliver,
-            ChargeList charges,
-            RecordPayment pay,
-            Contributions contributions,
-            Organisations organisations,
-            DemoNeeds needs,
-            PeopleRegister people,
-            DemoEncounters encounters,
-            DemoNetworks networks,
-            DemoAnchors anchors,
-            DemoCommitments commitments,
-            DemoInitiatives initiatives,
-            RefusalLog refusals,
-            Services services,
-            PlatformTransactionManager transactions) {
+    DemoStock(DemoActs acts, RegisterService register, DeliverService deliver, ChargeList charges, RecordPayment pay, Contributions contributions, Organisations organisations, DemoNeeds needs, PeopleRegister people, DemoEncounters encounters, DemoNetworks networks, DemoAnchors anchors, DemoCommitments commitments, DemoInitiatives initiatives, RefusalLog refusals, Services services, PlatformTransactionManager transactions, FormCommands commands) {
         this.acts = acts;
-        this.record = record;
-        this.move = move;
         this.register = register;
         this.deliver = deliver;
         this.charges = charges;
@@ -102,6 +81,7 @@ class DemoStock {
         this.services = services;
         this.attempt = new TransactionTemplate(transactions);
         this.attempt.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
+        this.commands = commands;
     }
 
     /** A refusal is on record whatever becomes of what was tried, so it is committed alone. */
@@ -121,9 +101,9 @@ class DemoStock {
         ObjectNode data = it.data();
         switch (it.what()) {
             case "contribution" ->
-                record.submitted(data.put("initiative", initiative.toString()).put("project", "INITIATIVE"));
-            case "receipt" -> move.submitted(Movement.Kind.RECEIVED, given(initiative, it), dated(it));
-            case "spending" -> move.submitted(Movement.Kind.SPENT, given(initiative, it), dated(it));
+                commands.submit(RecordContribution.class, initiative, data.put("initiative", initiative.toString()).put("project", "INITIATIVE"));
+            case "receipt" -> commands.submit(RecordReceipt.class, given(initiative, it), dated(it));
+            case "spending" -> commands.submit(SpendContribution.class, given(initiative, it), dated(it));
             case "service" -> register.submitted(data.put("initiative", initiative.toString()));
             case "delivery" -> deliver.submitted(delivery(initiative, it));
             case "payment" -> paid(initiative, it);

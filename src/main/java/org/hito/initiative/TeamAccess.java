@@ -48,6 +48,11 @@ public class TeamAccess {
         return runs(initiative) ? status.get().work() : Permission.granted().unless(true, () -> new NotAllowed(NOT_OF_TEAM));
     }
 
+    /** Whether the current user may record something in this initiative now. */
+    public Permission permission(Initiative initiative) {
+        return permission(initiative.id(), initiative::status);
+    }
+
     private boolean runs(UUID initiative) {
         return team.membershipsOf(people.current().id(), List.of(initiative)).stream()
                 .anyMatch(it -> it.role() != TeamRole.SECRETARY);

@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
-import org.hito.initiative.TeamAccess;
 import org.springframework.stereotype.Component;
 
 /** Where firms stand abroad, for the team of their initiative and the auditor. */
@@ -19,13 +18,11 @@ public class Markets {
     private final MarketStepTable table;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
-    private final TeamAccess team;
 
-    Markets(MarketStepTable table, Initiatives initiatives, InitiativeAccess access, TeamAccess team) {
+    Markets(MarketStepTable table, Initiatives initiatives, InitiativeAccess access) {
         this.table = table;
         this.initiatives = initiatives;
         this.access = access;
-        this.team = team;
     }
 
     /** Every step of an initiative, the newest first. */
@@ -55,11 +52,6 @@ public class Markets {
     /** All of them, for the firm itself. */
     List<MarketStep> ofItself(UUID organisation) {
         return table.ofFirm(organisation);
-    }
-
-    /** Whether the acting person records steps there. */
-    public boolean records(UUID initiative) {
-        return team.permission(initiative).isGranted();
     }
 
     private boolean sees(UUID initiative) {

@@ -12,41 +12,42 @@ import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.CommandRoute;
+import org.hito.command.Target;
 import org.hito.firms.need.Need;
 import org.hito.form.FormOption;
+import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.enrolment.Participation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.command.SentForm;
-import org.hito.workflow.task.StartForm;
-import org.hito.workflow.task.StartForms;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.http.HttpStatus;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Director and professional record how far a firm has come abroad, and what helped it. */
-@Component
-public class RecordMarketStep implements StartForm {
+/** Records how far a firm has come in a foreign market, and what helped it. */
+@CommandRoute(name = "record-market-step", summary = "Record a firm's progress in a foreign market", page = "/initiatives/{id}/markets/new", operation = "market_record", notice = "business.abroad.recorded", api = "POST /api/initiatives/{id}/markets", status = HttpStatus.CREATED, back = "/initiatives/{id}/markets")
+@CommandForm(title = "business.abroad.record")
+public class RecordMarketStep implements FormCommand<Initiative, MarketStep> {
 
-    private static final String FORM = "record-market-step";
     private static final String FIRM = "firm";
     private static final String NOTHING = "NOTHING";
 
     /** What lies between kind and id of what helped. */
     private static final String OF = ":";
 
-    private final StartForms forms;
     private final MarketStepTable table;
     private final Participation participation;
     private final ObjectProvider<WhatHelped> helped;
@@ -59,20 +60,7 @@ public class RecordMarketStep implements StartForm {
     private final JsonMapper json;
     private final Clock clock;
 
-    RecordMarketStep(
-            StartForms forms,
-            MarketStepTable table,
-            Participation participation,
-            ObjectProvider<WhatHelped> helped,
-            Organisations organisations,
-            TeamAccess team,
-            Trail trail,
-            CurrentActor currentActor,
-            CommunityCalendar calendar,
-            MessageSource texts,
-            JsonMapper json,
-            Clock clock) {
-        this.forms = forms;
+    RecordMarketStep(MarketStepTable table, Participation participation, ObjectProvider<WhatHelped> helped, Organisations organisations, TeamAccess team, Trail trail, CurrentActor currentActor, CommunityCalendar calendar, MessageSource texts, JsonMapper json, Clock clock) {
         this.table = table;
         this.participation = participation;
         this.helped = helped;
@@ -87,23 +75,23 @@ public class RecordMarketStep implements StartForm {
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public Permission permission(Initiative initiative) {
+        return team.permission(initiative);
     }
 
     @Override
-    public FormPrefill prefill(@Nullable UUID initiative) {
-        if (initiative == null) {
-            throw new NotFound("problem.initiative-not-found");
-        }
-        team.mustRecord(initiative);
-        List<FormOption> firms = participation.options(initiative);
+    public FormPrefill prefill(Initiative initiative) {
+        List<FormOption> firms = participation.options(initiative.id());
         if (firms.isEmpty()) {
             throw new StateMoved("problem.no-firm-abroad");
         }
-        ObjectNode data =
-                json.createObjectNode().put("reachedOn", calendar.today().toString());
-        return new FormPrefill(data, Map.of("firms", firms, "markets", markets(), "helped", helped(initiative)));
+        ObjectNode data = json.createObjectNode().put("reachedOn", calendar.today().toString());
+        return new FormPrefill(data, Map.of("firms", firms, "markets", markets(), "helped", helped(initiative.id())));
+    }
+
+    @Override
+    public TaskForms.Handed preselect(TaskForms.Handed form, Initiative initiative, Target target) {
+        return form.choosingIfOffered(FIRM, target.parameter(FIRM));
     }
 
     /** Countries in the order of the reader's language, without the own one. */
@@ -126,35 +114,11 @@ public class RecordMarketStep implements StartForm {
         return options;
     }
 
-    /** @param firm that it begins with; what is none of the initiative is left aside */
-    public TaskForms.Handed handed(UUID initiative, @Nullable String firm) {
-        TaskForms.Handed handed = forms.handed(FORM, initiative);
-        return handed.schema().field(FIRM).stream()
-                .flatMap(it -> it.options().stream())
-                .filter(it -> it.value().equals(firm))
-                .findFirst()
-                .map(it -> handed.choosing(FIRM, it))
-                .orElse(handed);
-    }
-
-    /** What a client sent, which may hold the data of the form and nothing else. */
-    @Transactional
-    public MarketStep submitted(UUID initiative, SentForm sent) {
-        team.mustRecord(initiative);
-        return submitted(initiative, forms.data(FORM, sent));
-    }
-
-    @Transactional
-    public MarketStep submitted(UUID initiative, ObjectNode sent) {
-        TaskForms.Handed handed = handed(initiative, null);
-        participation.mustTakePart(initiative, Stream.of(sent.path(FIRM).asString("")));
-        RecordMarketStepForm form = forms.accept(
-                        handed,
-                        sent,
-                        null,
-                        RecordMarketStepForm.class,
-                        answers -> answers.notAhead("reachedOn", calendar))
-                .form();
+    @Override
+    public MarketStep execute(Initiative subject, FormInput input) {
+        UUID initiative = subject.id();
+        participation.mustTakePart(initiative, Stream.of(input.raw().path(FIRM).asString("")));
+        RecordMarketStepForm form = input.validate(RecordMarketStepForm.class, answers -> answers.notAhead("reachedOn", calendar));
         UUID firm = UUID.fromString(form.firm());
         MarketStep made = new MarketStep(
                 UUID.randomUUID(),

@@ -2,6 +2,8 @@ package org.hito.firms.network;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.form.FormOption;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
@@ -10,9 +12,9 @@ import org.hito.platform.NotFound;
 import org.hito.platform.past.Past;
 import org.springframework.stereotype.Component;
 
-/** Networks as whoever sees their initiative reads them. */
+/** Finds the networks that the current user may see. */
 @Component
-public class FirmNetworks {
+public class FirmNetworks implements SubjectLoader<FirmNetwork> {
 
     static final String UNKNOWN = "problem.firm-network-not-found";
 
@@ -59,16 +61,31 @@ public class FirmNetworks {
         return network;
     }
 
-    /** The same for somebody who records something about it. */
-    FirmNetwork recorded(UUID id) {
-        FirmNetwork network = get(id);
-        team.mustRecord(network.initiative());
+    @Override
+    public FirmNetwork find(Target target) {
+        return get(target.id(UNKNOWN));
+    }
+
+    @Override
+    public FirmNetwork lock(Target target) {
+        FirmNetwork network = table.lock(target.id(UNKNOWN)).orElseThrow(() -> new NotFound(UNKNOWN));
+        team.mustSee(network.initiative(), UNKNOWN);
         return network;
     }
 
-    /** Whether the acting person records what networks do there. */
-    public boolean records(UUID initiative) {
-        return team.permission(initiative).isGranted();
+    @Override
+    public String page(FirmNetwork network) {
+        return "/networks/" + network.id();
+    }
+
+    @Override
+    public String title(FirmNetwork network) {
+        return network.name();
+    }
+
+    @Override
+    public UUID initiative(FirmNetwork network) {
+        return network.initiative();
     }
 
     static FormOption option(FirmNetwork.Member it) {

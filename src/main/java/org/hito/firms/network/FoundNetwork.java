@@ -4,29 +4,31 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
 import org.hito.firms.need.Need;
 import org.hito.form.FormOption;
+import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.enrolment.Participation;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
-import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.http.HttpStatus;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Director and professional record that firms of the initiative formed a network. */
-@Component
-public class FoundNetwork extends StartForms.About<FirmNetwork> {
+/** Records that firms of an initiative have formed a network. */
+@CommandRoute(name = "found-network", summary = "Record that firms have formed a network", page = "/initiatives/{id}/networks/new", operation = "firmNetwork_found", notice = "firm-network.founded", api = "POST /api/initiatives/{id}/networks", status = HttpStatus.CREATED, back = "/initiatives/{id}/networks")
+@CommandForm(title = "firm-network.found")
+public class FoundNetwork implements FormCommand<Initiative, FirmNetwork> {
 
-    private static final String FORM = "found-network";
 
     private final FirmNetworkTable table;
     private final FirmNetworks networks;
@@ -39,19 +41,7 @@ public class FoundNetwork extends StartForms.About<FirmNetwork> {
     private final JsonMapper json;
     private final Clock clock;
 
-    FoundNetwork(
-            StartForms forms,
-            FirmNetworkTable table,
-            FirmNetworks networks,
-            Participation participation,
-            Organisations organisations,
-            TeamAccess team,
-            NetworkTrail trail,
-            CurrentActor currentActor,
-            CommunityCalendar calendar,
-            JsonMapper json,
-            Clock clock) {
-        super(forms);
+    FoundNetwork(FirmNetworkTable table, FirmNetworks networks, Participation participation, Organisations organisations, TeamAccess team, NetworkTrail trail, CurrentActor currentActor, CommunityCalendar calendar, JsonMapper json, Clock clock) {
         this.table = table;
         this.networks = networks;
         this.participation = participation;
@@ -65,49 +55,49 @@ public class FoundNetwork extends StartForms.About<FirmNetwork> {
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public Permission permission(Initiative initiative) {
+        return team.permission(initiative);
     }
 
-    /** @param initiative whose firms form it */
     @Override
-    public FormPrefill prefill(@Nullable UUID initiative) {
-        if (initiative == null) {
-            throw new BadInput("problem.form-needs-initiative");
-        }
-        team.mustRecord(initiative);
-        List<FormOption> firms = participation.options(initiative);
+    public FormPrefill prefill(Initiative initiative) {
+        List<FormOption> firms = participation.options(initiative.id());
         if (firms.isEmpty()) {
             throw new StateMoved("problem.no-firm-for-network");
         }
-        ObjectNode data =
-                json.createObjectNode().put("foundedOn", calendar.today().toString());
+        ObjectNode data = json.createObjectNode().put("foundedOn", calendar.today().toString());
         return new FormPrefill(data, Map.of("firms", firms));
     }
 
     @Override
-    @Transactional
-    public FirmNetwork submitted(UUID initiative, ObjectNode sent) {
-        TaskForms.Handed handed = handed(initiative);
-        participation.mustTakePart(initiative, sent.path("firms").valueStream().map(it -> it.asString("")));
-        FoundNetworkForm form =
-                forms.accept(handed, sent, null, FoundNetworkForm.class).form();
-        FirmNetwork made = new FirmNetwork(
+    public FirmNetwork execute(Initiative initiative, FormInput input) {
+        participation.mustTakePart(initiative.id(), input.raw().path("firms").valueStream().map(it -> it.asString("")));
+        FoundNetworkForm form = input.validate(FoundNetworkForm.class);
+        FirmNetwork network = new FirmNetwork(
                 UUID.randomUUID(),
-                initiative,
+                initiative.id(),
                 form.name(),
                 form.purpose(),
                 form.foundedOn(),
                 form.firms().stream()
-                        .map(it -> new FirmNetwork.Member(
-                                new Need.Firm(it, organisations.name(it)), form.foundedOn(), null, null))
+                        .map(it -> new FirmNetwork.Member(new Need.Firm(it, organisations.name(it)), form.foundedOn(), null, null))
                         .toList(),
                 List.of(new FirmNetwork.Rules(1, form.rules(), form.foundedOn(), null)),
                 List.of(),
                 currentActor.person(),
                 clock.instant());
-        table.add(made);
-        trail.founded(made);
-        return networks.get(made.id());
+        table.add(network);
+        trail.founded(network);
+        return networks.get(network.id());
+    }
+
+    @Override
+    public Redirect redirect(Initiative initiative, FirmNetwork network, Redirect standard) {
+        return standard.to(networks.page(network));
+    }
+
+    @Override
+    public String location(FirmNetwork network) {
+        return "/api" + networks.page(network);
     }
 }

@@ -2,83 +2,67 @@ package org.hito.firms.network;
 
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
 import org.hito.form.FieldError;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
-import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A firm leaves a network. What it did there stays. */
-@Component
-public class LeaveNetwork extends StartForms.About<FirmNetwork> {
+/** A firm leaves a network. Its earlier activity stays on record. */
+@CommandRoute(name = "leave-network", summary = "Record that a firm has left a network", page = "/networks/{id}/leave", operation = "firmNetwork_leave", notice = "firm-network.left", may = "leave")
+@CommandForm(title = "firm-network.leave")
+public class LeaveNetwork implements FormCommand<FirmNetwork, None> {
 
-    private static final String FORM = "leave-network";
 
     /** Letters of what a network did that a refusal repeats. */
     private static final int LONGEST = 80;
 
     private final FirmNetworkTable table;
-    private final FirmNetworks networks;
     private final NetworkTrail trail;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
+    private final TeamAccess team;
 
-    LeaveNetwork(
-            StartForms forms,
-            FirmNetworkTable table,
-            FirmNetworks networks,
-            NetworkTrail trail,
-            CommunityCalendar calendar,
-            JsonMapper json) {
-        super(forms);
+    LeaveNetwork(FirmNetworkTable table, NetworkTrail trail, CommunityCalendar calendar, JsonMapper json, TeamAccess team) {
         this.table = table;
-        this.networks = networks;
         this.trail = trail;
         this.calendar = calendar;
         this.json = json;
+        this.team = team;
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public Permission permission(FirmNetwork network) {
+        return team.permission(network.initiative());
     }
 
-    /** @param network that it leaves */
     @Override
-    public FormPrefill prefill(@Nullable UUID network) {
-        if (network == null) {
-            throw new NotFound(FirmNetworks.UNKNOWN);
-        }
-        List<FirmNetwork.Member> members = networks.recorded(network).current();
+    public FormPrefill prefill(FirmNetwork network) {
+        List<FirmNetwork.Member> members = network.current();
         if (members.isEmpty()) {
             throw new StateMoved("problem.nobody-in-network");
         }
         ObjectNode data = json.createObjectNode().put("day", calendar.today().toString());
-        return new FormPrefill(
-                data, Map.of("firms", members.stream().map(FirmNetworks::option).toList()));
+        return new FormPrefill(data, Map.of("firms", members.stream().map(FirmNetworks::option).toList()));
     }
 
     @Override
-    @Transactional
-    public FirmNetwork submitted(UUID id, ObjectNode sent) {
-        FirmNetwork network = table.lock(id).orElseThrow(() -> new NotFound(FirmNetworks.UNKNOWN));
-        LeaveNetworkForm form = forms.accept(
-                        handed(id), sent, null, LeaveNetworkForm.class, answers -> tooEarly(network, answers))
-                .form();
-        FirmNetwork.Member member =
-                member(network, form.firm().toString()).findFirst().orElseThrow();
-        table.leave(id, form.firm(), form.day(), form.grounds());
+    public None execute(FirmNetwork network, FormInput input) {
+        LeaveNetworkForm form = input.validate(LeaveNetworkForm.class, answers -> tooEarly(network, answers));
+        FirmNetwork.Member member = member(network, form.firm().toString()).findFirst().orElseThrow();
+        table.leave(network.id(), form.firm(), form.day(), form.grounds());
         trail.left(network, member.firm().name(), form.day().toString(), form.grounds());
-        return networks.get(id);
+        return None.NONE;
     }
 
     private static Stream<FirmNetwork.Member> member(FirmNetwork network, String firm) {

@@ -7,112 +7,82 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
 import org.hito.firms.need.Need;
 import org.hito.form.FieldError;
+import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
-import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What a network did: a meeting, which alone can change its rules, or something that its members did together. */
-@Component
-public class RecordNetworkEvent extends StartForms.About<FirmNetwork> {
+/** Records a meeting or a joint activity of a network. Only a meeting can change the rules. */
+@CommandRoute(name = "record-network-event", summary = "Record a meeting or a joint activity of a network", page = "/networks/{id}/events", operation = "firmNetwork_record", notice = "firm-network.recorded", may = "record")
+@CommandForm(title = "firm-network.events", branching = true)
+public class RecordNetworkEvent implements FormCommand<FirmNetwork, None> {
 
-    private static final String FORM = "record-network-event";
 
     private final FirmNetworkTable table;
-    private final FirmNetworks networks;
     private final Organisations organisations;
     private final NetworkTrail trail;
     private final CurrentActor currentActor;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
     private final Clock clock;
+    private final TeamAccess team;
 
-    RecordNetworkEvent(
-            StartForms forms,
-            FirmNetworkTable table,
-            FirmNetworks networks,
-            Organisations organisations,
-            NetworkTrail trail,
-            CurrentActor currentActor,
-            CommunityCalendar calendar,
-            JsonMapper json,
-            Clock clock) {
-        super(forms);
+    RecordNetworkEvent(FirmNetworkTable table, Organisations organisations, NetworkTrail trail, CurrentActor currentActor, CommunityCalendar calendar, JsonMapper json, Clock clock, TeamAccess team) {
         this.table = table;
-        this.networks = networks;
         this.organisations = organisations;
         this.trail = trail;
         this.currentActor = currentActor;
         this.calendar = calendar;
         this.json = json;
         this.clock = clock;
+        this.team = team;
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public Permission permission(FirmNetwork network) {
+        return team.permission(network.initiative());
     }
 
-    /** @param network that did something; who left it since may have been there */
+    /** Former members are offered too, because they may have attended before they left. */
     @Override
-    public FormPrefill prefill(@Nullable UUID network) {
-        if (network == null) {
-            throw new NotFound(FirmNetworks.UNKNOWN);
-        }
-        FirmNetwork it = networks.recorded(network);
+    public FormPrefill prefill(FirmNetwork network) {
         ObjectNode data = json.createObjectNode()
                 .put("day", calendar.today().toString())
-                .put("rules", it.rules().get(0).words());
-        return new FormPrefill(
-                data,
-                Map.of(
-                        "firms",
-                        it.members().stream()
-                                .map(FirmNetworks::option)
-                                .distinct()
-                                .toList()));
+                .put("rules", network.rules().get(0).words());
+        return new FormPrefill(data, Map.of("firms", network.members().stream().map(FirmNetworks::option).distinct().toList()));
     }
 
     @Override
-    @Transactional
-    public FirmNetwork submitted(UUID id, ObjectNode sent) {
-        FirmNetwork network = table.lock(id).orElseThrow(() -> new NotFound(FirmNetworks.UNKNOWN));
-        StartForms.Filled<RecordNetworkEventForm> filled = forms.accept(
-                handed(id),
-                sent,
-                network.initiative(),
-                RecordNetworkEventForm.class,
-                answers -> wrong(network, answers));
-        RecordNetworkEventForm form = filled.form();
+    public None execute(FirmNetwork network, FormInput input) {
+        RecordNetworkEventForm form = input.validate(RecordNetworkEventForm.class, answers -> wrong(network, answers));
         FirmNetwork.Event event = new FirmNetwork.Event(
                 UUID.randomUUID(),
                 form.kind(),
                 form.day(),
                 form.words(),
-                form.firms().stream()
-                        .map(it -> new Need.Firm(it, organisations.name(it)))
-                        .toList(),
+                form.firms().stream().map(it -> new Need.Firm(it, organisations.name(it))).toList(),
                 form.amount(),
                 Objects.requireNonNullElse(form.evidence(), List.of()));
-        table.add(id, event, currentActor.person(), Timestamp.from(clock.instant()));
-        trail.happened(network, event, filled.evidence());
+        table.add(network.id(), event, currentActor.person(), Timestamp.from(clock.instant()));
+        trail.happened(network, event, input.evidence());
         if (form.rules() != null) {
-            FirmNetwork.Rules now =
-                    new FirmNetwork.Rules(network.rules().get(0).version() + 1, form.rules(), form.day(), event.id());
-            table.rule(id, now);
-            trail.ruled(network, now);
+            FirmNetwork.Rules rules = new FirmNetwork.Rules(network.rules().get(0).version() + 1, form.rules(), form.day(), event.id());
+            table.rule(network.id(), rules);
+            trail.ruled(network, rules);
         }
-        return networks.get(id);
+        return None.NONE;
     }
 
     /** Whoever had left was not there. */

@@ -2,6 +2,8 @@ package org.hito.organisation.funding;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
@@ -12,7 +14,7 @@ import org.springframework.stereotype.Component;
 
 /** The contributions that the acting person sees, those to projects included that are seen, the newest first, filtered and paged by key. */
 @Component
-public class ContributionList {
+public class ContributionList implements SubjectLoader<Contribution> {
 
     /** What is asked for; nulls leave a side open. Withdrawn ones are told only where they are asked for. */
     public record Filter(
@@ -64,5 +66,33 @@ public class ContributionList {
                 cursor == null ? null : cursor.id(1),
                 limit + 1);
         return PageOf.cut(rows, limit, it -> Cursor.of(it.promisedAt(), it.id()));
+    }
+
+    @Override
+    public Contribution find(Target target) {
+        return seen(target.id(NOT_FOUND));
+    }
+
+    /** The project is locked before the contribution, as everywhere else. */
+    @Override
+    public Contribution lock(Target target) {
+        Contribution contribution = find(target);
+        projects.lock(contribution.project());
+        return table.locked(contribution.id()).orElseThrow();
+    }
+
+    @Override
+    public String page(Contribution contribution) {
+        return "/contributions/" + contribution.id();
+    }
+
+    @Override
+    public String title(Contribution contribution) {
+        return contribution.contributor();
+    }
+
+    @Override
+    public UUID initiative(Contribution contribution) {
+        return contribution.initiative();
     }
 }

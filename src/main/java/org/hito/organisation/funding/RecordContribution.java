@@ -6,36 +6,34 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
-import org.hito.initiative.Initiative;
+import org.hito.initiative.OwnInitiatives;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Ids;
+import org.hito.platform.Permission;
 import org.hito.platform.TaxId;
 import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.command.SentForm;
-import org.hito.workflow.task.StartForm;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.http.HttpStatus;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The form with which the team of an initiative records what somebody will give. */
-@Component
-public class RecordContribution implements StartForm {
+/** Records what an organisation pledges to an initiative or to one of its projects. */
+@CommandRoute(name = RecordContribution.FORM, summary = "Record a contribution", page = "/initiatives/{id}/funding/new", operation = "contribution_record", notice = "funding.recorded", api = "POST /api/contributions", status = HttpStatus.CREATED, back = "/initiatives/{id}/funding")
+@CommandForm(title = "funding.record", lead = "funding.record.lead", branching = true, subjectField = "initiative")
+public class RecordContribution implements FormCommand<OwnInitiatives, Contribution> {
 
-    private static final String FORM = "record-contribution";
+    static final String FORM = "record-contribution";
 
-    private final StartForms forms;
     private final TeamAccess access;
     private final Contributions contributions;
     private final ActorRegister register;
@@ -45,17 +43,7 @@ public class RecordContribution implements StartForm {
     private final MessageSource texts;
     private final JsonMapper json;
 
-    RecordContribution(
-            StartForms forms,
-            TeamAccess access,
-            Contributions contributions,
-            ActorRegister register,
-            Organisations organisations,
-            ProjectsFunded projects,
-            CommunityCalendar calendar,
-            MessageSource texts,
-            JsonMapper json) {
-        this.forms = forms;
+    RecordContribution(TeamAccess access, Contributions contributions, ActorRegister register, Organisations organisations, ProjectsFunded projects, CommunityCalendar calendar, MessageSource texts, JsonMapper json) {
         this.access = access;
         this.contributions = contributions;
         this.register = register;
@@ -67,19 +55,34 @@ public class RecordContribution implements StartForm {
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public Permission permission(OwnInitiatives initiatives) {
+        return access.permission(initiatives.first());
     }
 
     @Override
-    public FormPrefill prefill(@Nullable UUID about) {
-        List<Initiative> mine = access.mine(about);
-        UUID initiative = mine.get(0).id();
+    public FormPrefill prefill(OwnInitiatives initiatives) {
+        UUID initiative = initiatives.first().id();
         ObjectNode data = json.createObjectNode()
                 .put("initiative", initiative.toString())
                 .put("project", RecordContributionForm.NO_PROJECT)
                 .put("due", calendar.today().toString());
-        return new FormPrefill(data, Map.of("initiatives", TeamAccess.options(mine), "projects", purposes(initiative)));
+        return new FormPrefill(data, Map.of("initiatives", initiatives.options(), "projects", purposes(initiative)));
+    }
+
+    @Override
+    public Contribution execute(OwnInitiatives initiatives, FormInput input) {
+        RecordContributionForm form = input.validate(RecordContributionForm.class, this::unregistered);
+        String typed = form.contributor().strip();
+        Optional<String> registered = organisations.withTaxId(typed);
+        UUID initiative = UUID.fromString(form.initiative());
+        projects.lock(form.projectId());
+        projects.takes(form.projectId()).require();
+        return contributions.promise(initiative, form.projectId(), FORM, form.by(contributor(initiative, registered.orElse(typed))));
+    }
+
+    @Override
+    public String location(Contribution contribution) {
+        return "/api/contributions/" + contribution.id();
     }
 
     private List<FormOption> purposes(UUID initiative) {
@@ -92,33 +95,6 @@ public class RecordContribution implements StartForm {
                 .sorted(Map.Entry.comparingByValue())
                 .forEach(it -> all.add(new FormOption(it.getKey().toString(), it.getValue())));
         return all;
-    }
-
-    /** The form as it is handed out to the acting person. */
-    public TaskForms.Handed handed(@Nullable UUID initiative) {
-        return forms.handed(FORM, initiative);
-    }
-
-    /** What a client sent, which may hold the data of the form and nothing else. */
-    @Transactional
-    public Contribution submitted(SentForm sent) {
-        return submitted(forms.data(FORM, sent));
-    }
-
-    @Transactional
-    public Contribution submitted(ObjectNode sent) {
-        Optional<UUID> named = Ids.find(sent.path("initiative").asString(""));
-        TaskForms.Handed handed = handed(named.orElse(null));
-        StartForms.Filled<RecordContributionForm> filled =
-                forms.accept(handed, sent, named.orElse(null), RecordContributionForm.class, this::unregistered);
-        RecordContributionForm form = filled.form();
-        String typed = form.contributor().strip();
-        Optional<String> registered = organisations.withTaxId(typed);
-        UUID initiative = UUID.fromString(form.initiative());
-        projects.lock(form.projectId());
-        projects.takes(form.projectId()).require();
-        return contributions.promise(
-                initiative, form.projectId(), FORM, form.by(contributor(initiative, registered.orElse(typed))));
     }
 
     /** A tax id names an organisation of the register, or nobody. */

@@ -1,34 +1,52 @@
 package org.hito.organisation.funding;
 
-import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForm;
-import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
+import org.springframework.core.annotation.Order;
 
-/** The form of what came in of a contribution. */
-@Component
-class RecordReceipt implements StartForm {
+/** Records what was received of a contribution. Cash may exceed the pledge; a contribution in kind may not. */
+@Order(1)
+@CommandRoute(name = "record-receipt", summary = "Record a receipt of a contribution", page = "/contributions/{id}/receipts", operation = "contribution_receive", notice = "funding.receipts.noted", may = "receive")
+@CommandForm(title = "funding.receipts", lead = "funding.receipts.lead")
+public class RecordReceipt implements FormCommand<Contribution, Contribution> {
 
-    private final MoveContribution move;
+    private final MoveContribution movements;
+    private final ProjectsFunded projects;
+    private final TeamAccess team;
 
-    RecordReceipt(MoveContribution move) {
-        this.move = move;
+    RecordReceipt(MoveContribution movements, ProjectsFunded projects, TeamAccess team) {
+        this.movements = movements;
+        this.projects = projects;
+        this.team = team;
     }
 
     @Override
-    public String formId() {
-        return MoveContribution.form(Movement.Kind.RECEIVED);
+    public Permission permission(Contribution contribution) {
+        return contribution.standing(team.permission(contribution.initiative()));
     }
 
     @Override
-    public FormPrefill prefill(@Nullable UUID about) {
-        return move.prefill(Movement.Kind.RECEIVED, about);
+    public Permission precondition(Contribution contribution) {
+        return projects.moves(contribution.project())
+                .unless(!contribution.cash() && contribution.outstanding().signum() == 0, () -> BeyondContribution.promised(contribution));
     }
 
     @Override
-    public Permission permission(@Nullable UUID about) {
-        return move.permission(Movement.Kind.RECEIVED, about);
+    public FormPrefill prefill(Contribution contribution) {
+        return movements.prefill(contribution, contribution.outstanding());
+    }
+
+    @Override
+    public Contribution execute(Contribution contribution, FormInput input) {
+        return movements.record(Movement.Kind.RECEIVED, contribution, input, receipt -> {
+            if (!contribution.cash() && receipt.amount().compareTo(contribution.outstanding()) > 0) {
+                throw BeyondContribution.promised(contribution);
+            }
+        });
     }
 }

@@ -1,34 +1,54 @@
 package org.hito.organisation.funding;
 
-import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForm;
-import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
+import org.springframework.core.annotation.Order;
 
-/** The form of what was spent of a contribution. */
-@Component
-class SpendContribution implements StartForm {
+/** Records an expense from a contribution. No more can be spent than was received. */
+@Order(2)
+@CommandRoute(name = "spend-contribution", summary = "Record an expense from a contribution", page = "/contributions/{id}/spendings", operation = "contribution_spend", notice = "funding.spendings.noted", may = "spend")
+@CommandForm(title = "funding.spendings", lead = "funding.spendings.lead")
+public class SpendContribution implements FormCommand<Contribution, Contribution> {
 
-    private final MoveContribution move;
+    private final MoveContribution movements;
+    private final ProjectsFunded projects;
+    private final TeamAccess team;
 
-    SpendContribution(MoveContribution move) {
-        this.move = move;
+    SpendContribution(MoveContribution movements, ProjectsFunded projects, TeamAccess team) {
+        this.movements = movements;
+        this.projects = projects;
+        this.team = team;
     }
 
     @Override
-    public String formId() {
-        return MoveContribution.form(Movement.Kind.SPENT);
+    public Permission permission(Contribution contribution) {
+        return contribution.standing(team.permission(contribution.initiative()));
     }
 
     @Override
-    public FormPrefill prefill(@Nullable UUID about) {
-        return move.prefill(Movement.Kind.SPENT, about);
+    public Permission precondition(Contribution contribution) {
+        Permission funded = projects.moves(contribution.project())
+                .unless(contribution.left().signum() == 0, () -> BeyondContribution.received(contribution));
+        return funded.isGranted() ? projects.spends(contribution) : funded;
     }
 
     @Override
-    public Permission permission(@Nullable UUID about) {
-        return move.permission(Movement.Kind.SPENT, about);
+    public FormPrefill prefill(Contribution contribution) {
+        return movements.prefill(contribution, projects.free(contribution));
+    }
+
+    @Override
+    public Contribution execute(Contribution contribution, FormInput input) {
+        return movements.record(Movement.Kind.SPENT, contribution, input, expense -> {
+            if (expense.amount().compareTo(contribution.left()) > 0) {
+                throw BeyondContribution.received(contribution);
+            }
+            projects.spend(contribution, expense);
+        });
     }
 }

@@ -2,59 +2,61 @@ package org.hito.organisation.funding;
 
 import java.time.Clock;
 import java.time.Instant;
-import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.Redirect;
+import org.hito.command.SentGrounds;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.core.annotation.Order;
 
-/** Takes a promise that will not come from the lists, with reasons; what has come in stays. */
-@Component
-public class WithdrawContribution {
+/** Withdraws a pledge that will not be fulfilled. This is impossible once something has been received. */
+@Order(3)
+@CommandRoute(name = "withdraw-contribution", summary = "Withdraw a pledge, with reasons", page = "/contributions/{id}/withdraw", operation = "contribution_withdraw", may = "withdraw", notice = "funding.withdrawn")
+public class WithdrawContribution implements InputCommand<Contribution, SentGrounds, None> {
 
     private final ContributionTable table;
-    private final ContributionList list;
-    private final Contributions contributions;
     private final ProjectsFunded projects;
     private final TeamAccess access;
     private final ContributionTrail trail;
     private final Clock clock;
 
-    WithdrawContribution(
-            ContributionTable table,
-            ContributionList list,
-            Contributions contributions,
-            ProjectsFunded projects,
-            TeamAccess access,
-            ContributionTrail trail,
-            Clock clock) {
+    WithdrawContribution(ContributionTable table, ProjectsFunded projects, TeamAccess access, ContributionTrail trail, Clock clock) {
         this.table = table;
-        this.list = list;
-        this.contributions = contributions;
         this.projects = projects;
         this.access = access;
         this.trail = trail;
         this.clock = clock;
     }
 
-    /** @param team leave of the team to record anything in the initiative */
-    public Permission permission(Contribution contribution, Permission team) {
-        Permission permission = contribution
-                .standing(team)
-                .unless(contribution.received().signum() > 0, () -> new StateMoved("problem.contribution-received"));
-        return permission.isGranted() ? projects.spares(contribution) : permission;
+    @Override
+    public Permission permission(Contribution contribution) {
+        return access.permission(contribution.initiative());
     }
 
-    @Transactional
-    public Contribution execute(UUID id, String grounds) {
-        Contribution seen = list.seen(id);
-        projects.lock(seen.project());
-        Contribution contribution = table.locked(id).orElseThrow();
-        permission(contribution, access.permission(seen.initiative())).require();
+    @Override
+    public Permission precondition(Contribution contribution) {
+        Permission open = contribution
+                .standing(Permission.granted())
+                .unless(contribution.received().signum() > 0, () -> new StateMoved("problem.contribution-received"));
+        return open.isGranted() ? projects.spares(contribution) : open;
+    }
+
+    @Override
+    public None execute(Contribution contribution, SentGrounds input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        check.validate();
         Instant now = clock.instant();
-        table.withdraw(id, now);
+        table.withdraw(contribution.id(), now);
         trail.withdrawn(contribution, grounds, now);
-        return contributions.get(id);
+        return None.NONE;
+    }
+
+    @Override
+    public Redirect redirect(Contribution contribution, None result, Redirect standard) {
+        return standard.to("/initiatives/" + contribution.initiative() + "/funding");
     }
 }

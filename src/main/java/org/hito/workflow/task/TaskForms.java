@@ -67,6 +67,16 @@ public class TaskForms {
                     known);
         }
 
+        /** Like {@link #choosing}, but returns this form if the field has no option with that value. */
+        public Handed choosingIfOffered(String field, @Nullable String value) {
+            return schema.field(field).stream()
+                    .flatMap(it -> it.options().stream())
+                    .filter(it -> it.value().equals(value))
+                    .findFirst()
+                    .map(it -> choosing(field, it))
+                    .orElse(this);
+        }
+
         /** The same form with no more than the first options of a choice of several, and with help that says so. */
         public Handed offeringFirst(String field, int most, String help) {
             List<FormOption> first = schema.field(field).orElseThrow().options().stream()

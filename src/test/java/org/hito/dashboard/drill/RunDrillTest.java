@@ -10,6 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.command.SentGrounds;
+import org.hito.command.Target;
 import org.hito.council.body.ChangeRule;
 import org.hito.council.body.GiveSeat;
 import org.hito.council.body.VacateSeat;
@@ -74,7 +77,7 @@ class RunDrillTest {
     Contributions contributions;
 
     @Autowired
-    WithdrawContribution withdraw;
+    Commands commands;
 
     @Autowired
     ActorRegister register;
@@ -218,7 +221,7 @@ class RunDrillTest {
         promised(council, "Entidad 3", 600);
 
         assertThat(drill(council, "Entidad 2").sums()).containsExactly(sum(900, 300));
-        scene.run(council.director(), () -> withdraw.execute(lost.id(), "La entidad se fue"));
+        scene.run(council.director(), () -> commands.run(WithdrawContribution.class, Target.of(lost.id()), SentGrounds.of("La entidad se fue")));
 
         assertThat(drill(council, "Entidad 3").sums()).containsExactly(sum(600, 600));
         assertThat(drill(council, "Entidad 2").sums()).isEmpty();

@@ -3,20 +3,14 @@ package org.hito.firms.abroad.web;
 import io.swagger.v3.oas.annotations.Operation;
 import org.hito.firms.abroad.MarketStep;
 import org.hito.firms.abroad.Markets;
-import org.hito.firms.abroad.RecordMarketStep;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.command.SentForm;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /** How far firms have come in markets abroad. */
@@ -25,11 +19,9 @@ import org.springframework.web.bind.annotation.RestController;
 class MarketApi {
 
     private final Markets markets;
-    private final RecordMarketStep record;
 
-    MarketApi(Markets markets, RecordMarketStep record) {
+    MarketApi(Markets markets) {
         this.markets = markets;
-        this.record = record;
     }
 
     @GetMapping
@@ -40,12 +32,5 @@ class MarketApi {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         return PageOf.of(markets.steps(Ids.ofInitiative(id)), after, PageLimit.of(limit), MarketStep::id);
-    }
-
-    /** By the form {@code record-market-step}. */
-    @PostMapping
-    @ResponseStatus(HttpStatus.CREATED)
-    MarketStep record(@PathVariable String id, @RequestBody SentForm sent) {
-        return record.submitted(Ids.ofInitiative(id), sent);
     }
 }

@@ -8,65 +8,48 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.hito.command.ApiView;
+import org.hito.command.Commands;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Settled;
 import org.hito.initiative.SettledThings;
-import org.hito.initiative.TeamAccess;
 import org.hito.organisation.funding.Contribution;
 import org.hito.organisation.funding.ContributionList;
 import org.hito.organisation.funding.Contributions;
-import org.hito.organisation.funding.MoveContribution;
 import org.hito.organisation.funding.Movement;
 import org.hito.organisation.funding.ProjectsFunded;
-import org.hito.organisation.funding.WithdrawContribution;
 import org.hito.organisation.funding.web.ContributionJson.MovementJson;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
-import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Contributions as pages and programs are told of them, names included. */
 @Component
-class ContributionViews {
+class ContributionViews implements ApiView<Contribution, ContributionJson> {
 
     private static final String NOT_FOUND = "problem.contribution-not-found";
 
     private final ContributionList list;
     private final Contributions contributions;
-    private final MoveContribution move;
-    private final WithdrawContribution withdraw;
-    private final TeamAccess access;
     private final Initiatives initiatives;
     private final ProjectsFunded projects;
     private final SettledThings settled;
     private final People people;
     private final CommunityCalendar calendar;
+    private final Commands commands;
 
-    ContributionViews(
-            ContributionList list,
-            Contributions contributions,
-            MoveContribution move,
-            WithdrawContribution withdraw,
-            TeamAccess access,
-            Initiatives initiatives,
-            ProjectsFunded projects,
-            SettledThings settled,
-            People people,
-            CommunityCalendar calendar) {
+    ContributionViews(ContributionList list, Contributions contributions, Initiatives initiatives, ProjectsFunded projects, SettledThings settled, People people, CommunityCalendar calendar, Commands commands) {
         this.list = list;
         this.contributions = contributions;
-        this.move = move;
-        this.withdraw = withdraw;
-        this.access = access;
         this.initiatives = initiatives;
         this.projects = projects;
         this.settled = settled;
         this.people = people;
         this.calendar = calendar;
+        this.commands = commands;
     }
 
     static UUID id(String id) {
@@ -78,18 +61,8 @@ class ContributionViews {
         return list.seen(id(id));
     }
 
-    /** What the acting person may do about it now: receive, spend, withdraw. */
-    private List<String> may(Contribution it) {
-        Permission team = access.permission(it.initiative());
-        return Stream.of(
-                        move.permission(Movement.Kind.RECEIVED, it, team).isGranted() ? "receive" : null,
-                        move.permission(Movement.Kind.SPENT, it, team).isGranted() ? "spend" : null,
-                        withdraw.permission(it, team).isGranted() ? "withdraw" : null)
-                .filter(Objects::nonNull)
-                .toList();
-    }
-
-    ContributionJson whole(Contribution it) {
+    @Override
+    public ContributionJson view(Contribution it) {
         List<Movement> movements = contributions.movements(it.id());
         Map<UUID, PersonView> recorders = people.all(movements.stream()
                 .map(Movement::recordedBy)
@@ -104,7 +77,7 @@ class ContributionViews {
                 settled(it),
                 leftOver(it),
                 movements.stream().map(moved -> json(moved, recorders)).toList(),
-                may(it));
+                commands.may(it));
     }
 
     List<ContributionJson> all(List<Contribution> all) {

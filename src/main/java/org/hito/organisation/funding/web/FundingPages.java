@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.UUID;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
@@ -14,26 +13,18 @@ import org.hito.initiative.TeamAccess;
 import org.hito.organisation.funding.Coverage;
 import org.hito.organisation.funding.Funding;
 import org.hito.organisation.funding.FundingOfInitiative;
-import org.hito.organisation.funding.RecordContribution;
 import org.hito.organisation.funding.ServiceIncome;
 import org.hito.platform.Ids;
 import org.hito.platform.web.Amounts;
-import org.hito.workflow.task.StartFormPage;
-import org.hito.workflow.task.StartFormPage.Around;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
-import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.context.request.NativeWebRequest;
-import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** What an initiative has to run and last: who gives it, how far it goes, what is late; and the form that records one more. */
+/** What an initiative has to run and last: who gives it, how far it goes, what is late. */
 @Controller
 @RequestMapping("/initiatives/{id}/funding")
 class FundingPages {
@@ -43,34 +34,20 @@ class FundingPages {
 
     private final FundingOfInitiative funding;
     private final ServiceIncome services;
-    private final RecordContribution record;
     private final ContributionViews views;
     private final InitiativeAccess access;
     private final TeamAccess team;
     private final InitiativeFrames frames;
-    private final StartFormPage page;
     private final Amounts amounts;
     private final MessageSource texts;
 
-    FundingPages(
-            FundingOfInitiative funding,
-            ServiceIncome services,
-            RecordContribution record,
-            ContributionViews views,
-            InitiativeAccess access,
-            TeamAccess team,
-            InitiativeFrames frames,
-            StartFormPage page,
-            Amounts amounts,
-            MessageSource texts) {
+    FundingPages(FundingOfInitiative funding, ServiceIncome services, ContributionViews views, InitiativeAccess access, TeamAccess team, InitiativeFrames frames, Amounts amounts, MessageSource texts) {
         this.funding = funding;
         this.services = services;
-        this.record = record;
         this.views = views;
         this.access = access;
         this.team = team;
         this.frames = frames;
-        this.page = page;
         this.amounts = amounts;
         this.texts = texts;
     }
@@ -122,44 +99,5 @@ class FundingPages {
     private Point point(String key, BigDecimal value, String currency) {
         return new Point(
                 texts.getMessage(key, null, LocaleContextHolder.getLocale()), value, amounts.of(value, currency));
-    }
-
-    @GetMapping("/new")
-    String blank(@PathVariable String id, Model model) {
-        UUID initiative = Ids.ofInitiative(id);
-        return page.blank(around(initiative), record.handed(initiative), model);
-    }
-
-    @PostMapping("/new")
-    String record(@PathVariable String id, NativeWebRequest request, Model model, RedirectAttributes flash) {
-        UUID initiative = Ids.ofInitiative(id);
-        return page.sent(around(initiative), record.handed(initiative), request, model, data -> {
-            record.submitted(data);
-            flash.addFlashAttribute("notice", "funding.recorded");
-            return "redirect:" + path(initiative);
-        });
-    }
-
-    @PostMapping("/new/fields")
-    String fields(@PathVariable String id, @RequestParam MultiValueMap<String, String> params, Model model) {
-        UUID initiative = Ids.ofInitiative(id);
-        return page.fields(around(initiative), record.handed(initiative), params, model);
-    }
-
-    private Around around(UUID id) {
-        Initiative initiative = access.visible(id);
-        return new Around(
-                "funding.record",
-                "funding.record.lead",
-                "funding.record.do",
-                initiative.name(),
-                path(id) + "/new",
-                true,
-                new Around.Crumb(path(id), initiative.name()),
-                id);
-    }
-
-    private static String path(UUID initiative) {
-        return "/initiatives/" + initiative + "/funding";
     }
 }

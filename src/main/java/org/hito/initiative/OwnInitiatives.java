@@ -1,0 +1,54 @@
+package org.hito.initiative;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.form.FormOption;
+import org.springframework.stereotype.Component;
+
+/**
+ * The subject of a command whose form has a field for the initiative: the initiatives that the current user can choose
+ * from. If the request names an initiative, it is the only one.
+ */
+public record OwnInitiatives(List<Initiative> all) {
+
+    public Initiative first() {
+        return all.get(0);
+    }
+
+    public List<FormOption> options() {
+        return TeamAccess.options(all);
+    }
+
+    /** Throws if the current user may record nothing in the named initiative, or in any. */
+    @Component
+    static class Loader implements SubjectLoader<OwnInitiatives> {
+
+        private final TeamAccess team;
+
+        Loader(TeamAccess team) {
+            this.team = team;
+        }
+
+        @Override
+        public OwnInitiatives find(Target target) {
+            return new OwnInitiatives(team.mine(target.hasId() ? target.id("problem.initiative-not-found") : null));
+        }
+
+        @Override
+        public String page(OwnInitiatives initiatives) {
+            return "/initiatives/" + initiatives.first().id();
+        }
+
+        @Override
+        public String title(OwnInitiatives initiatives) {
+            return initiatives.first().name();
+        }
+
+        @Override
+        public UUID initiative(OwnInitiatives initiatives) {
+            return initiatives.first().id();
+        }
+    }
+}
