@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.hito.platform.PastMoment;
 import org.hito.platform.Permission;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ObjectProvider;
@@ -69,10 +68,8 @@ public class Commands {
         return permits((Command<S, ?>) Objects.requireNonNull(definitions.obtain().get(type)).command(), subject);
     }
 
-    /** Nothing is permitted while a past date is being read. */
     private static <S> boolean permits(Command<S, ?> command, S subject) {
-        return PastMoment.read() == null
-                && command.permission(subject).isGranted()
+        return command.permission(subject).isGranted()
                 && command.precondition(subject).isGranted();
     }
 

@@ -6,50 +6,52 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leave to do something now, or the refusal that whoever tries it gets. The class of an act gives it; the button of a page, what
- * an interface says that one may do, and the act itself ask for the same one, so that they cannot disagree.
+ * Whether the current user may do something now, and the error to report if not. A command's button, its {@code may} entry and
+ * the command itself all use the same permission, so they cannot disagree.
  */
 public final class Permission {
 
     private static final Permission GRANTED = new Permission(null);
 
-    private final @Nullable Supplier<? extends ProblemException> refusal;
+    private final @Nullable Supplier<? extends ProblemException> denial;
 
-    private Permission(@Nullable Supplier<? extends ProblemException> refusal) {
-        this.refusal = refusal;
+    private Permission(@Nullable Supplier<? extends ProblemException> denial) {
+        this.denial = denial;
     }
 
     public static Permission granted() {
         return GRANTED;
     }
 
-    /** The first hindrance is the one that is told. */
-    public Permission unless(boolean hindrance, Supplier<? extends ProblemException> refusal) {
-        return hindrance && isGranted() ? new Permission(refusal) : this;
+    /** Denies the permission if the obstacle exists. The first obstacle is the one that is reported. */
+    public Permission unless(boolean obstacle, Supplier<? extends ProblemException> error) {
+        return obstacle && denial == null ? new Permission(error) : this;
     }
 
-    /** The same where the refusal names what stands in the way. */
-    public <T> Permission unless(Optional<T> hindrance, Function<T, ? extends ProblemException> refusal) {
-        return hindrance.map(it -> unless(true, () -> refusal.apply(it))).orElse(this);
+    /** The same, for an error that names the obstacle. */
+    public <T> Permission unless(Optional<T> obstacle, Function<T, ? extends ProblemException> error) {
+        return obstacle.map(it -> unless(true, () -> error.apply(it))).orElse(this);
     }
 
-    /** Leave where both give it; this one's hindrance is told before the other's. */
+    /** Granted if both are. This permission's error is reported first. */
     public Permission and(Permission other) {
-        return isGranted() ? other : this;
+        return denial == null ? other : this;
     }
 
+    /** Always false while a past date is being read, so pages of the past offer no commands. */
     public boolean isGranted() {
-        return refusal == null;
+        return denial == null && PastMoment.read() == null;
     }
 
-    /** What whoever tries it is told; empty where leave is given. */
+    /** The error to report, if there is an obstacle. */
     public Optional<ProblemException> denial() {
-        return Optional.ofNullable(refusal).map(Supplier::get);
+        return Optional.ofNullable(denial).map(Supplier::get);
     }
 
+    /** Throws the error, if there is an obstacle. */
     public void require() {
-        if (refusal != null) {
-            throw refusal.get();
+        if (denial != null) {
+            throw denial.get();
         }
     }
 }
