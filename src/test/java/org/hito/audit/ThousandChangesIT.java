@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.hito.assurance.proof.UnpackedProof;
 import org.hito.audit.TrailVerifier.Verdict;
 import org.hito.audit.commit.KeptKey;
 import org.hito.platform.Actor;
-import org.hito.proof.UnpackedProof;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.hito.testing.TestPostgres;
@@ -116,7 +116,7 @@ class ThousandChangesIT {
         private final JdbcTemplate owner;
         private final KeptKey key;
         private final Checkpoints checkpoints;
-        private final Stream stream = Stream.body(UUID.randomUUID());
+        private final AuditStream stream = AuditStream.body(UUID.randomUUID());
 
         Look(TransactionTemplate transaction, JdbcTemplate owner, Path to) throws IOException {
             FileSystemUtils.copyRecursively(data.resolve("checkpoints"), to.resolve("checkpoints"));

@@ -8,15 +8,15 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.actor.register.ActorKind;
+import org.hito.admin.retention.Ground;
+import org.hito.admin.retention.PersonErasure;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.Stream;
 import org.hito.creation.phase.CreationScene;
 import org.hito.identity.PeopleRegister.Change;
 import org.hito.identity.PeopleRegister.NewPerson;
-import org.hito.keeping.Ground;
-import org.hito.keeping.PersonErasure;
+import org.hito.organisation.register.ActorKind;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
@@ -179,7 +179,7 @@ class PersonRecordsTest {
     }
 
     private List<Difference> roles(UUID person) {
-        return records.in(Set.of(Stream.SYSTEM), Set.of("role")).stream()
+        return records.in(Set.of(AuditStream.SYSTEM), Set.of("role")).stream()
                 .filter(it -> person.toString().equals(it.ids().get("person")))
                 .toList();
     }
@@ -200,7 +200,7 @@ class PersonRecordsTest {
     }
 
     private List<Difference> differences(UUID person) {
-        return records.in(Set.of(Stream.SYSTEM), Set.of("person", "account")).stream()
+        return records.in(Set.of(AuditStream.SYSTEM), Set.of("person", "account")).stream()
                 .filter(it -> person.toString().equals(it.ids().get("person")))
                 .toList();
     }

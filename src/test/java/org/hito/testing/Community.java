@@ -7,10 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
-import org.hito.actor.register.ActorFacts;
-import org.hito.actor.register.ActorKind;
-import org.hito.actor.register.ActorRegister;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.body.AddBody;
@@ -24,6 +21,9 @@ import org.hito.council.round.CastBallot.Said;
 import org.hito.council.round.Condition;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Vote;
+import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.ActorRegister;
 import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
 import org.jspecify.annotations.Nullable;
@@ -122,7 +122,7 @@ public class Community {
                         .params(id, role)
                         .update();
                 // a role that the trail does not tell of counts as slipped in
-                trail.record(TrailEntry.of(Stream.SYSTEM, "identity.role-given")
+                trail.record(TrailEntry.of(AuditStream.SYSTEM, "identity.role-given")
                         .with("person", id.toString())
                         .with("name", name)
                         .with("role", role));

@@ -11,9 +11,9 @@ import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStandings;
 import org.hito.council.round.VotesLeft;
-import org.hito.inbox.AwaitedAct;
-import org.hito.inbox.AwaitedActs;
 import org.hito.platform.CurrentActor;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -76,6 +76,6 @@ class VotesWithoutQuorum implements AwaitedActs {
     }
 
     private boolean mayClose(Round round) {
-        return close.leave(round, standings.of(round)).isGiven();
+        return close.permission(round, standings.of(round)).isGranted();
     }
 }

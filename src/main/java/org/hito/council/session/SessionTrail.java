@@ -5,10 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
-import org.hito.council.agenda.AgendaPaper;
 import org.hito.council.body.Seat;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -164,7 +163,7 @@ class SessionTrail {
     }
 
     private static TrailEntry of(Session session, String event) {
-        return TrailEntry.of(Stream.body(session.body()), event)
+        return TrailEntry.of(AuditStream.body(session.body()), event)
                 .with("session", session.id().toString())
                 .with("body", session.body().toString())
                 .with("planned", session.planned().toString());

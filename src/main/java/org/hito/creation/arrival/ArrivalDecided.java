@@ -5,16 +5,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Successions;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.rule.Outcome;
-import org.hito.inbox.Notices;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
+import org.hito.workflow.task.Notices;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -63,7 +63,7 @@ class ArrivalDecided {
         arrivals.settled(arrival.initiative(), now);
         UUID id = arrival.initiative();
         String event = "initiative.arrival-" + now.name().toLowerCase(Locale.ROOT);
-        trail.record(TrailEntry.of(Stream.initiative(id), event));
+        trail.record(TrailEntry.of(AuditStream.initiative(id), event));
         notices.put(
                 List.of(Notices.key(TeamRole.DIRECTOR.modelName(), id)),
                 event,

@@ -6,22 +6,22 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.form.FieldError;
+import org.hito.form.FormInvalid;
 import org.hito.form.FormOption;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.inbox.Answers;
-import org.hito.inbox.FormInvalid;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.FormSubmission;
-import org.hito.inbox.SentForm;
-import org.hito.inbox.StartForm;
-import org.hito.inbox.StartForms;
-import org.hito.inbox.TaskForms;
 import org.hito.initiative.DirectionKind;
 import org.hito.initiative.Initiative;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.FormSubmission;
+import org.hito.workflow.task.SentForm;
+import org.hito.workflow.task.StartForm;
+import org.hito.workflow.task.StartForms;
+import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -74,7 +74,7 @@ public class NameDirector implements StartForm {
             throw new BadInput("problem.form-needs-initiative");
         }
         Initiative initiative = naming.visible(about);
-        naming.leave(initiative).orRefuse();
+        naming.permission(initiative).require();
         return new FormPrefill(null, Map.of("people", candidates(initiative)));
     }
 
@@ -112,7 +112,7 @@ public class NameDirector implements StartForm {
         Initiative initiative = naming.visible(id);
         NameDirectorForm form = accepted(initiative, sent);
         UUID person = person(form.person());
-        seats.leave(initiative, person).orRefuse();
+        seats.permission(initiative, person).require();
         handOver.to(initiative, person, form.kind() == DirectionKind.STAND_IN ? form.until() : null, form.grounds());
     }
 
@@ -124,7 +124,7 @@ public class NameDirector implements StartForm {
         } catch (FormInvalid invalid) {
             List<FieldError> all = new ArrayList<>(invalid.fieldErrors());
             people.findByUsername(sent.path("person").asString(""))
-                    .flatMap(it -> seats.leave(initiative, it.id()).refused())
+                    .flatMap(it -> seats.permission(initiative, it.id()).denial())
                     .map(it -> it.messageKey().replace("problem.", ""))
                     .ifPresent(why -> all.add(FieldError.byRule("person", why)));
             submission.refuse(FORM, all);

@@ -4,18 +4,11 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.creation.phase.Registrations;
 import org.hito.creation.phase.TeamOptions;
-import org.hito.engine.DeployedForms;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.FormSubmission;
-import org.hito.inbox.TaskForms;
-import org.hito.inbox.Topic;
-import org.hito.inbox.correction.AnswerChanges;
-import org.hito.inbox.correction.CorrectionGrounds;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
@@ -23,8 +16,15 @@ import org.hito.initiative.Phase;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.BadInput;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
+import org.hito.workflow.correction.AnswerChanges;
+import org.hito.workflow.correction.CorrectionGrounds;
+import org.hito.workflow.engine.DeployedForms;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.FormSubmission;
+import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.Topic;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -82,12 +82,12 @@ class CorrectRegistration {
         this.clock = clock;
     }
 
-    Leave leave(Initiative initiative) {
-        return access.leave(initiative, TeamRole.DIRECTOR).and(BeforeSubmission.leave(initiative, Phase.MOBILISATION));
+    Permission permission(Initiative initiative) {
+        return access.permission(initiative, TeamRole.DIRECTOR).and(BeforeSubmission.permission(initiative, Phase.MOBILISATION));
     }
 
     TaskForms.Handed handed(Initiative initiative) {
-        leave(initiative).orRefuse();
+        permission(initiative).require();
         return handed(initiative, kept(initiative.id()));
     }
 
@@ -108,7 +108,7 @@ class CorrectRegistration {
     void execute(UUID id, ObjectNode sent) {
         // Whoever submits the milestone waits until this is through.
         Initiative initiative = initiatives.change(id, it -> it);
-        leave(initiative).orRefuse();
+        permission(initiative).require();
         Registrations.Kept before = kept(id);
         TaskForms.Handed handed = handed(initiative, before);
         ObjectNode accepted =
@@ -129,7 +129,7 @@ class CorrectRegistration {
         });
         Instant now = clock.instant();
         registrations.correct(id, after, currentActor.person(), now);
-        trail.record(TrailEntry.of(Stream.initiative(id), "initiative.registration-corrected")
+        trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.registration-corrected")
                 .with("form", Registrations.FORM)
                 .with("grounds", grounds)
                 .with("data", changes)

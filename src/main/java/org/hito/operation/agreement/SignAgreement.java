@@ -6,23 +6,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.actor.register.TeamAccess;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.form.FormOption;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.SentForm;
-import org.hito.inbox.StartForm;
-import org.hito.inbox.StartForms;
-import org.hito.inbox.TaskForms;
 import org.hito.initiative.Initiatives;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.SentForm;
+import org.hito.workflow.task.StartForm;
+import org.hito.workflow.task.StartForms;
+import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -155,7 +155,7 @@ public class SignAgreement implements StartForm {
                 evidence,
                 people.current().id(),
                 clock.instant()));
-        trail.record(TrailEntry.of(Stream.initiative(initiative), "operation.agreement-signed")
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "operation.agreement-signed")
                 .with("version", text.version())
                 .with("organisation", organisation.toString())
                 .with("name", members.name(Map.of(), organisation))

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import org.hito.council.body.Seat;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.inbox.MyTasks;
 import org.hito.initiative.BesideOverview;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -16,6 +15,7 @@ import org.hito.platform.PageLimit;
 import org.hito.platform.web.Moments;
 import org.hito.project.register.WorkingGroup;
 import org.hito.project.register.WorkingGroups;
+import org.hito.workflow.task.MyTasks;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
@@ -88,7 +88,7 @@ public class ReadFoundings implements BesideOverview {
                 told(initiative, founding.thing(), there, details.size()),
                 details,
                 mine.get(TASKS.get(founding.thing())),
-                takeUp.leave(initiative, founding).isGiven() ? List.of("take-up") : List.of());
+                takeUp.permission(initiative, founding).isGranted() ? List.of("take-up") : List.of());
     }
 
     private List<String> details(Initiative initiative, Founded thing) {

@@ -4,18 +4,18 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.actor.register.TeamAccess;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.SentForm;
-import org.hito.inbox.StartForm;
-import org.hito.inbox.StartForms;
-import org.hito.inbox.TaskForms;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotFound;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.SentForm;
+import org.hito.workflow.task.StartForm;
+import org.hito.workflow.task.StartForms;
+import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -128,7 +128,7 @@ public class RecordCommunication implements StartForm {
                 currentActor.person(),
                 clock.instant());
         communications.add(made);
-        trail.record(TrailEntry.of(Stream.initiative(initiative), "operation.communicated")
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "operation.communicated")
                 .with("id", made.id().toString())
                 .with("audience", made.audience().name())
                 .with("told", made.told())

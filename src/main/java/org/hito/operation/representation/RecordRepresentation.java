@@ -3,17 +3,17 @@ package org.hito.operation.representation;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
-import org.hito.actor.register.TeamAccess;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.form.FieldError;
 import org.hito.identity.People;
-import org.hito.inbox.Answers;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.StartForms;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.StartForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -102,7 +102,7 @@ public class RecordRepresentation extends StartForms.About<UUID> {
                 clock.instant());
         representations.add(now);
         trail.record(TrailEntry.of(
-                        Stream.initiative(initiative),
+                        AuditStream.initiative(initiative),
                         before == null ? "operation.representation-recorded" : "operation.representation-changed")
                 .with("representation", now.id().toString())
                 .with("topic", now.topic())

@@ -3,21 +3,21 @@ package org.hito.project.group;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.round.VotersOnProject;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.inbox.InboxTasks;
-import org.hito.inbox.SentForm;
-import org.hito.inbox.StartForms;
 import org.hito.platform.StateMoved;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.Projects;
 import org.hito.project.register.WorkingGroup;
 import org.hito.project.register.WorkingGroups;
+import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.SentForm;
+import org.hito.workflow.task.StartForms;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.node.ObjectNode;
@@ -128,7 +128,7 @@ public class ChangeWorkingGroup {
     }
 
     private static TrailEntry of(WorkingGroup group, String event) {
-        return TrailEntry.of(Stream.initiative(group.initiative()), event)
+        return TrailEntry.of(AuditStream.initiative(group.initiative()), event)
                 .with("group", group.id().toString())
                 .with("theme", group.theme());
     }

@@ -7,23 +7,23 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.form.FormOption;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.SentForm;
-import org.hito.inbox.StartForm;
-import org.hito.inbox.StartForms;
-import org.hito.inbox.TaskForms;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.publication.page.KnownFigures;
 import org.hito.publication.page.PublicFigures;
 import org.hito.publication.page.PublicPage;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.SentForm;
+import org.hito.workflow.task.StartForm;
+import org.hito.workflow.task.StartForms;
+import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -127,13 +127,13 @@ public class PreparePage implements StartForm {
     }
 
     @Override
-    public Leave leave(@Nullable UUID initiative) {
-        return leave(directed(initiative));
+    public Permission permission(@Nullable UUID initiative) {
+        return permission(directed(initiative));
     }
 
     /** Leave to prepare another version now, for whoever sees the initiative. */
-    public Leave leave(Initiative it) {
-        return access.leave(it, TeamRole.DIRECTOR)
+    public Permission permission(Initiative it) {
+        return access.permission(it, TeamRole.DIRECTOR)
                 .and(initiatives.status(it.id()).work())
                 .unless(
                         table.of(it.id()).stream().anyMatch(one -> one.status() == VersionStatus.TO_APPROVE),
@@ -160,7 +160,7 @@ public class PreparePage implements StartForm {
         var filled = forms.accept(handed(id), sent, null, PreparePublicationForm.class);
         table.lock(id);
         Initiative initiative = directed(id);
-        leave(initiative).orRefuse();
+        permission(initiative).require();
         return table.prepare(
                 id, page(initiative, filled.form()), filled.data(), currentActor.person(), clock.instant());
     }

@@ -5,25 +5,25 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.hito.actor.register.TeamAccess;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.round.PutToVote;
 import org.hito.form.FieldError;
-import org.hito.inbox.Answers;
-import org.hito.inbox.StartForms;
-import org.hito.inbox.TaskForms;
 import org.hito.initiative.Initiatives;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.IndicatorStart;
 import org.hito.results.indicator.Indicators;
 import org.hito.results.indicator.TargetDays;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.StartForms;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.node.ObjectNode;
@@ -70,8 +70,8 @@ public class ChangeBaseline extends IndicatorStart<BaselineChange> {
     }
 
     @Override
-    public Leave leave(Indicator it) {
-        return super.leave(it)
+    public Permission permission(Indicator it) {
+        return super.permission(it)
                 .unless(it.baseline() == null, () -> new StateMoved("problem.baseline-missing", it.name()))
                 .unless(
                         initiatives.get(it.initiative()).body() == null,
@@ -89,7 +89,7 @@ public class ChangeBaseline extends IndicatorStart<BaselineChange> {
         ChangeBaselineForm form = forms.accept(
                         handed, sent, null, ChangeBaselineForm.class, answers -> wrong(indicator, answers))
                 .form();
-        leave(indicator).orRefuse();
+        permission(indicator).require();
         UUID item = council.execute(question.about(indicator, form));
         BaselineChange asked = new BaselineChange(
                 UUID.randomUUID(),
@@ -101,7 +101,7 @@ public class ChangeBaseline extends IndicatorStart<BaselineChange> {
                 BaselineChange.Status.PENDING);
         Instant now = clock.instant();
         changes.add(asked, currentActor.person(), now);
-        trail.record(TrailEntry.of(Stream.initiative(indicator.initiative()), "results.baseline-change-asked")
+        trail.record(TrailEntry.of(AuditStream.initiative(indicator.initiative()), "results.baseline-change-asked")
                 .with("id", id.toString())
                 .with("indicator", indicator.name())
                 .with("baseline", asked.baseline().value())

@@ -13,20 +13,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.Stream;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
 import org.hito.council.round.Round;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.identity.People;
-import org.hito.inbox.HandleTask;
-import org.hito.inbox.MyTasks;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.workflow.task.HandleTask;
+import org.hito.workflow.task.MyTasks;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -89,7 +89,7 @@ class DirectionTest {
 
     @AfterEach
     void theHistoryTellsWhoWorksThere() {
-        assertThat(records.in(Set.of(Stream.initiative(stage.initiative())), Set.of("initiative", "milestone")))
+        assertThat(records.in(Set.of(AuditStream.initiative(stage.initiative())), Set.of("initiative", "milestone")))
                 .isEmpty();
     }
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.body.Bodies;
@@ -22,14 +22,14 @@ import org.hito.council.rule.Vote;
 import org.hito.creation.registration.RegisterInitiativeStart;
 import org.hito.document.UploadDocument;
 import org.hito.form.SchemaClient;
-import org.hito.inbox.CompleteTask;
-import org.hito.inbox.HandleTask;
-import org.hito.inbox.MyTasks;
-import org.hito.inbox.TaskForms;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeBodies;
 import org.hito.initiative.Initiatives;
 import org.hito.testing.Community;
+import org.hito.workflow.task.CompleteTask;
+import org.hito.workflow.task.HandleTask;
+import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.test.context.TestComponent;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -110,7 +110,7 @@ public class CreationScene {
         });
         if (!council.equals(before)) {
             trail.record(InitiativeBodies.told(
-                    TrailEntry.of(Stream.initiative(initiative), "council.body-named")
+                    TrailEntry.of(AuditStream.initiative(initiative), "council.body-named")
                             .with("body", council.toString())
                             .with("name", "Consejo Promotor")
                             .with("bodyKind", BodyKind.PROMOTER_COUNCIL.name()),

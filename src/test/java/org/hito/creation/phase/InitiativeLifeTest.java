@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Set;
 import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.runtime.Job;
+import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.Stream;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.Outcome;
@@ -23,17 +23,17 @@ import org.hito.creation.dossier.Dossiers;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.engine.Models;
-import org.hito.engine.Processes;
-import org.hito.engine.Processes.ProcessNode;
-import org.hito.inbox.MyTasks;
-import org.hito.inbox.Notices;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.MilestoneStatus;
 import org.hito.initiative.Phase;
 import org.hito.platform.MovableClock;
 import org.hito.platform.StateMoved;
 import org.hito.testing.HitoTest;
+import org.hito.workflow.engine.Models;
+import org.hito.workflow.engine.Processes;
+import org.hito.workflow.engine.Processes.ProcessNode;
+import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.task.Notices;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.dao.DataAccessException;
@@ -294,7 +294,7 @@ class InitiativeLifeTest {
 
     private void fitsItsHistory(Stage stage) {
         assertThat(records.in(
-                        Set.of(Stream.initiative(stage.initiative())),
+                        Set.of(AuditStream.initiative(stage.initiative())),
                         Set.of("initiative", "milestone", "question", "resolution", "consultation")))
                 .isEmpty();
     }

@@ -15,11 +15,11 @@ import org.hito.council.condition.FollowedCondition;
 import org.hito.council.condition.Standing;
 import org.hito.council.condition.WaiveCondition;
 import org.hito.form.FieldError;
-import org.hito.inbox.Act;
-import org.hito.inbox.FormSubmission;
-import org.hito.inbox.SentAct;
-import org.hito.inbox.SentGrounds;
 import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.task.Act;
+import org.hito.workflow.task.FormSubmission;
+import org.hito.workflow.task.SentAct;
+import org.hito.workflow.task.SentGrounds;
 import org.springframework.stereotype.Component;
 
 /** Acts on a condition, the same for page and interface. */
@@ -57,9 +57,9 @@ class ConditionActs {
     Function<FollowedCondition, List<String>> may(Collection<FollowedCondition> all) {
         Standing standing = access.standing(all);
         return it -> Stream.of(
-                        extend.leave(it, standing).isGiven() ? "extend" : null,
-                        waive.leave(it, standing).isGiven() ? "waive" : null,
-                        ask.leave(it, standing).isGiven() ? "ask" : null)
+                        extend.permission(it, standing).isGranted() ? "extend" : null,
+                        waive.permission(it, standing).isGranted() ? "waive" : null,
+                        ask.permission(it, standing).isGranted() ? "ask" : null)
                 .filter(Objects::nonNull)
                 .toList();
     }
@@ -70,7 +70,7 @@ class ConditionActs {
         LocalDate until = act.day("until", sent.until(), calendar);
         String grounds = act.grounds(sent.grounds());
         act.refuseIfInvalid();
-        if (extend.leave(condition, access.standing(List.of(condition))).isGiven() && !until.isAfter(condition.due())) {
+        if (extend.permission(condition, access.standing(List.of(condition))).isGranted() && !until.isAfter(condition.due())) {
             submission.refuse(
                     EXTEND,
                     List.of(FieldError.notBefore("until", condition.due().plusDays(1))));

@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
-import org.hito.council.choice.Choice;
 import org.hito.council.item.Item;
 import org.hito.council.round.AtSession;
 import org.hito.council.round.CastBallot.Said;
@@ -21,6 +20,7 @@ import org.hito.council.round.RoundStanding;
 import org.hito.council.round.RoundStandings;
 import org.hito.council.round.VotesLeft;
 import org.hito.council.round.web.RoundView.SecretVoteView;
+import org.hito.council.rule.Choice;
 import org.hito.council.rule.Reason;
 import org.hito.council.rule.Tally;
 import org.hito.identity.People;
@@ -154,7 +154,7 @@ public class RoundViews {
                 papersClosed ? List.of() : round.secretGrounds(),
                 session(round),
                 acts.stream()
-                        .filter(act -> act.leave(round, reader).isGiven())
+                        .filter(act -> act.permission(round, reader).isGranted())
                         .map(RoundAct::name)
                         .toList(),
                 parts);

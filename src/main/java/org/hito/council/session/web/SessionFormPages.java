@@ -6,21 +6,21 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.council.agenda.NamedAgendas.NamedAgenda;
 import org.hito.council.body.Bodies;
 import org.hito.council.session.AgendaPoint;
+import org.hito.council.session.NamedAgendas.NamedAgenda;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.process.ConveneSessionStart;
 import org.hito.council.session.process.ShowOfHandsDesk;
 import org.hito.council.session.web.AgendasOfBody.AgendaView;
+import org.hito.form.FormInvalid;
 import org.hito.form.FormView;
-import org.hito.inbox.FormInvalid;
-import org.hito.inbox.StartFormPage;
-import org.hito.inbox.StartFormPage.Around;
-import org.hito.inbox.TaskForms.Handed;
-import org.hito.inbox.TypedForm;
 import org.hito.platform.Ids;
+import org.hito.workflow.task.StartFormPage;
+import org.hito.workflow.task.StartFormPage.Around;
+import org.hito.workflow.task.TaskForms.Handed;
+import org.hito.workflow.task.TypedForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.http.HttpStatus;
@@ -143,7 +143,7 @@ class SessionFormPages {
             Locale locale) {
         Session session = access.visible(Ids.of(id));
         AgendaPoint point = session.point(number);
-        hands.leave(session, point).orRefuse();
+        hands.permission(session, point).require();
         point(session, number, model);
         ShowOfHandsDesk.Handed handed = rows == null
                 ? hands.asked(session, point)

@@ -3,7 +3,7 @@ package org.hito.operation.continuity.web;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.UUID;
-import org.hito.inbox.FormInvalid;
+import org.hito.form.FormInvalid;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.operation.continuity.Backing;
 import org.hito.operation.continuity.PrepareEnds;
@@ -96,7 +96,7 @@ class ContinuityPages {
     private String show(UUID initiative, Model model) {
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("lines", ends.lines(initiative));
-        model.addAttribute("acts", ends.leave(initiative).isGiven());
+        model.addAttribute("acts", ends.permission(initiative).isGranted());
         model.addAttribute("kinds", Backing.Kind.values());
         if (!model.containsAttribute("errors")) {
             model.addAttribute("errors", List.<InvalidData.Error>of());

@@ -5,8 +5,6 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.inbox.StartFormPage;
-import org.hito.inbox.StartFormPage.Around;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.Ids;
@@ -16,6 +14,8 @@ import org.hito.publication.version.PreparePage;
 import org.hito.publication.version.SubmitPage;
 import org.hito.publication.version.Versions;
 import org.hito.publication.version.WithdrawPage;
+import org.hito.workflow.task.StartFormPage;
+import org.hito.workflow.task.StartFormPage.Around;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -67,7 +67,7 @@ class VersionPages {
         model.addAttribute("shown", frames.of(initiative));
         model.addAttribute("versions", all);
         model.addAttribute("people", named);
-        model.addAttribute("prepared", prepare.leave(initiative).isGiven());
+        model.addAttribute("prepared", prepare.permission(initiative).isGranted());
         return "publication/versions";
     }
 
