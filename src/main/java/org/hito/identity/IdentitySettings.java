@@ -5,11 +5,11 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * @param tokenLifetime how long a token of the API is good for
- * @param sessionIdle how long a session lives without being used
- * @param linkLifetime how long a link for setting a password is good for
- * @param invitationLifetime how long an invitation is good for
- * @param passkeys who is asked for a passkey, while the community has decided nothing on its page
+ * @param tokenLifetime how long an API token is valid
+ * @param sessionIdle how long an unused session stays valid
+ * @param linkLifetime how long a link for setting a password is valid
+ * @param invitationLifetime how long an invitation is valid
+ * @param passkeys who is asked for a passkey (OFF, OFFERED or DEMANDED), unless the community page overrides it
  */
 @ConfigurationProperties("hito.identity")
 public record IdentitySettings(

@@ -6,13 +6,13 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * @param publicUrl where people reach Hito, without a slash at the end: links in mails begin with it
- * @param from address that mails come from
- * @param dailyAt when, in the time of the community, working days begin for reminders and the daily mail
- * @param closingDays how many working days before its deadline members are reminded of a round
- * @param every how often waiting mails are looked for
- * @param scheduled whether this node looks for them
- * @param keep how long sent mails are kept
+ * @param publicUrl the start of every link in a mail, with the path prefix and without a final slash
+ * @param from the sender, as {@code address} or {@code Name <address>}; the default name is the community's
+ * @param dailyAt when reminders and the daily mail go out on working days, in the community's time zone
+ * @param closingDays how many working days before a vote ends its members are reminded
+ * @param every how often the mail queue is checked
+ * @param scheduled whether this instance sends mail from the queue
+ * @param keep how long sent mails are stored
  */
 @ConfigurationProperties("hito.mail")
 public record NotificationSettings(

@@ -8,8 +8,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * OAuth 2.0 client credentials for signing in to the mail server with XOAUTH2.
  *
- * @param tokenUri the token endpoint; HTTPS unless it is on this machine
- * @param scope what the token is requested for; the default is Microsoft 365
+ * @param tokenUri the OAuth 2.0 token endpoint for the mail server; HTTPS unless it is on this machine
+ * @param clientId the OAuth 2.0 client id
+ * @param clientSecret the OAuth 2.0 client secret
+ * @param scope the OAuth 2.0 scope; the default is for Microsoft 365
  */
 @ConfigurationProperties("hito.mail.oauth2")
 record OAuth2Settings(
