@@ -67,6 +67,16 @@ public class TaskForms {
                     known);
         }
 
+        /** Like {@link #choosing}, but returns this form if the field has no option with that value. */
+        public Handed choosingIfOffered(String field, @Nullable String value) {
+            return schema.field(field).stream()
+                    .flatMap(it -> it.options().stream())
+                    .filter(it -> it.value().equals(value))
+                    .findFirst()
+                    .map(it -> choosing(field, it))
+                    .orElse(this);
+        }
+
         /** The same form with no more than the first options of a choice of several, and with help that says so. */
         public Handed offeringFirst(String field, int most, String help) {
             List<FormOption> first = schema.field(field).orElseThrow().options().stream()
@@ -241,6 +251,11 @@ public class TaskForms {
         F form = submission.read(data, handler.type());
         submission.refuse(handed.schema(), handler.check(task, form));
         return handler.submitted(task, form);
+    }
+
+    /** The newest version of a command's form, with its initial data and options. */
+    Handed blank(String formId, FormPrefill prefill, @Nullable UUID about) {
+        return handed(forms.latest(formId), prefill, json.createObjectNode(), null, new Topic(about, null), NOTHING);
     }
 
     /** A start form, for those who may begin what it begins. */
