@@ -1,5 +1,6 @@
 package org.hito.testing;
 
+import java.util.Arrays;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -67,7 +68,7 @@ public class Statements {
             return query.getParametersList().stream()
                     .flatMap(List::stream)
                     .map(it -> it.getArgs()[1] instanceof Object[] many
-                            ? List.of(many).toString()
+                            ? Arrays.toString(many)
                             : "" + it.getArgs()[1])
                     .collect(Collectors.joining(", "));
         }
