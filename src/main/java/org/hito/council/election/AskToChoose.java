@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
-import org.hito.council.choice.Choice;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.council.round.OpenItem;
 import org.hito.council.round.PutToVote;
+import org.hito.council.rule.Choice;
 import org.hito.council.session.SessionAccess;
 import org.hito.identity.PersonView;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -46,15 +46,15 @@ public class AskToChoose {
      */
     public record Asked(String title, String text, Choice choice, boolean inWriting, boolean secret) {}
 
-    public Leave leave(Body body) {
-        return Leave.given().unless(!access.convenes(body), () -> new NotAllowed("problem.not-convening"));
+    public Permission permission(Body body) {
+        return Permission.granted().unless(!access.convenes(body), () -> new NotAllowed("problem.not-convening"));
     }
 
     /** @return the item */
     @Transactional
     public UUID execute(UUID id, Asked asked) {
         Body body = bodies.get(id);
-        leave(body).orRefuse();
+        permission(body).require();
         if (asked.inWriting() && !body.rule().choicesInWriting()) {
             throw new StateMoved("problem.choice-not-in-writing");
         }

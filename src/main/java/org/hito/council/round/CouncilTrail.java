@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
-import org.hito.council.choice.Choice;
-import org.hito.council.choice.ChoiceCount;
 import org.hito.council.item.Item;
 import org.hito.council.item.LapseConsequence;
 import org.hito.council.item.OwnPapers;
 import org.hito.council.round.CastBallot.Said;
+import org.hito.council.rule.Choice;
+import org.hito.council.rule.ChoiceCount;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Reason;
 import org.hito.council.rule.RuleFields;
@@ -402,7 +402,7 @@ public class CouncilTrail {
 
     private static TrailEntry of(Item item, String event) {
         UUID initiative = item.initiative();
-        return TrailEntry.of(initiative == null ? Stream.body(item.body()) : Stream.initiative(initiative), event);
+        return TrailEntry.of(initiative == null ? AuditStream.body(item.body()) : AuditStream.initiative(initiative), event);
     }
 
     private static Map<String, @Nullable Object> seat(RollSeat seat) {

@@ -3,14 +3,12 @@ package org.hito.council.session;
 import java.time.Instant;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.council.agenda.NoticePeriod;
-import org.hito.council.agenda.OwnWords;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
-import org.hito.inbox.Notices;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.web.Moments;
+import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -63,7 +61,7 @@ public class MoveSession {
         this.events = events;
     }
 
-    public Leave leave(Session session, SessionStanding standing) {
+    public Permission permission(Session session, SessionStanding standing) {
         return standing.running(session, Set.of(SessionStatus.CONVENED));
     }
 
@@ -72,9 +70,9 @@ public class MoveSession {
     public void execute(UUID id, Instant planned, @Nullable String urgency) {
         Session before = access.lock(id);
         SessionStanding standing = access.standing(before);
-        leave(before, standing)
+        permission(before, standing)
                 .unless(planned.equals(before.planned()), () -> StateMoved.slip("problem.session-not-moved"))
-                .orRefuse();
+                .require();
         Body body = bodies.get(before.body());
         noticePeriod.mustBeKept(body.rule(), planned, standing.chairs(), urgency);
         String notice = words.movedNotice(before.notice(), moments.moment(before.planned()));

@@ -5,20 +5,20 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.round.RoundsOfInitiative;
 import org.hito.creation.phase.LifecycleTurn;
 import org.hito.creation.phase.NotifyDelay;
 import org.hito.creation.phase.PhaseModels;
-import org.hito.engine.Processes;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeFormalised;
 import org.hito.initiative.InitiativePlacedAnew;
 import org.hito.initiative.Phase;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.hito.workflow.engine.Processes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -60,8 +60,8 @@ class PlaceAnew {
     }
 
     /** Leave as long as no council has had anything before it that hangs on the phase. */
-    Leave leave(Initiative initiative) {
-        return Leave.given()
+    Permission permission(Initiative initiative) {
+        return Permission.granted()
                 .and(initiative.status().work())
                 .unless(
                         initiative.milestones().stream().anyMatch(it -> it.round() > 0)
@@ -75,7 +75,7 @@ class PlaceAnew {
      */
     void change(
             Initiative initiative, List<LocalDate> all, List<PassedMilestone> passed, @Nullable LocalDate launched) {
-        leave(initiative).orRefuse();
+        permission(initiative).require();
         List<Instant> moments = passed.stream().map(it -> days.moment(it.day())).toList();
         initiative.stoodElsewhere(all, moments, launched);
     }
@@ -86,7 +86,7 @@ class PlaceAnew {
         Standing now = form.phase();
         Phase phase = now.phase();
         arrivals.stood(id, phase);
-        trail.record(TrailEntry.of(Stream.initiative(id), "initiative.standing-corrected")
+        trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.standing-corrected")
                 .with("standingBefore", Standing.of(before.phase()).name())
                 .with("standing", now.name())
                 .with(

@@ -5,19 +5,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.form.FormOption;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.StartForms;
-import org.hito.inbox.TaskForms;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.Leave;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.StartForms;
+import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -83,8 +83,8 @@ public class RecordMinutes extends StartForms.About<PassedMilestone> {
     }
 
     @Override
-    public Leave leave(@Nullable UUID about) {
-        return Leave.given()
+    public Permission permission(@Nullable UUID about) {
+        return Permission.granted()
                 .unless(passed(id(about)).isEmpty(), () -> new StateMoved("problem.arrival-nothing-passed"));
     }
 
@@ -92,7 +92,7 @@ public class RecordMinutes extends StartForms.About<PassedMilestone> {
     @Transactional
     public PassedMilestone submitted(UUID id, ObjectNode sent) {
         TaskForms.Handed handed = handed(id);
-        leave(id).orRefuse();
+        permission(id).require();
         StartForms.Filled<RecordMinutesForm> filled = forms.accept(handed, sent, id, RecordMinutesForm.class);
         RecordMinutesForm form = filled.form();
         PassedMilestone before = passed(id).stream()
@@ -108,7 +108,7 @@ public class RecordMinutes extends StartForms.About<PassedMilestone> {
                 form.minutes().strip(),
                 List.copyOf(files));
         arrivals.tell(id, after);
-        trail.record(TrailEntry.of(Stream.initiative(id), "initiative.earlier-minutes")
+        trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.earlier-minutes")
                 .with("milestone", after.phase().milestone())
                 .with("decidedBy", after.decidedBy())
                 .with("minutes", after.minutes())

@@ -3,7 +3,7 @@ package org.hito.creation.milestone;
 import java.time.Clock;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.condition.ConditionLapsed;
@@ -12,11 +12,11 @@ import org.hito.council.item.ItemKind;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.creation.phase.Reopening;
 import org.hito.creation.phase.Reopenings;
-import org.hito.engine.Processes;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.InitiativeWithdrawn;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
+import org.hito.workflow.engine.Processes;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -63,7 +63,7 @@ public class ReopenMilestone {
             reopenings.add(
                     new Reopening(event.condition(), initiative, phase, event.text(), event.due(), null),
                     clock.instant());
-            trail.record(TrailEntry.of(Stream.initiative(initiative), "initiative.milestone-reopened")
+            trail.record(TrailEntry.of(AuditStream.initiative(initiative), "initiative.milestone-reopened")
                     .with("milestone", phase.milestone())
                     .with("condition", event.condition().toString())
                     .with("text", event.text()));

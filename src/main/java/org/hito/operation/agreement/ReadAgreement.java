@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.actor.register.TeamAccess;
 import org.hito.identity.People;
 import org.hito.initiative.BesideOverview;
 import org.hito.initiative.Initiative;
@@ -15,6 +14,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.NotFound;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -85,7 +85,7 @@ public class ReadAgreement implements BesideOverview {
                         .map(it ->
                                 new AgreementView.Missing(it, Objects.requireNonNull(all.get(it)), mine.contains(it)))
                         .toList(),
-                team.leave(id).isGiven() ? List.of("write", "record") : List.of());
+                team.permission(id).isGranted() ? List.of("write", "record") : List.of());
     }
 
     /** Whether the reader gets the pages of the initiative around it. */

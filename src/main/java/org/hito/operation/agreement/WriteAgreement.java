@@ -3,18 +3,18 @@ package org.hito.operation.agreement;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.actor.register.TeamAccess;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.SentForm;
-import org.hito.inbox.StartForm;
-import org.hito.inbox.StartForms;
-import org.hito.inbox.TaskForms;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.BadInput;
 import org.hito.platform.StateMoved;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.command.SentForm;
+import org.hito.workflow.task.StartForm;
+import org.hito.workflow.task.StartForms;
+import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -103,7 +103,7 @@ public class WriteAgreement implements StartForm {
         }
         int version = before.map(Agreement::version).orElse(0) + 1;
         agreements.add(new Agreement(initiative, version, text, people.current().id(), clock.instant()));
-        trail.record(TrailEntry.of(Stream.initiative(initiative), "operation.agreement-written")
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "operation.agreement-written")
                 .with("version", version)
                 .with("text", text)
                 .reference(filled.handed().form().reference()));

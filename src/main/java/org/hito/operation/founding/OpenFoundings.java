@@ -4,11 +4,9 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
-import org.hito.engine.Processes;
-import org.hito.inbox.InboxTasks;
 import org.hito.initiative.DirectionKind;
 import org.hito.initiative.DirectionPassed;
 import org.hito.initiative.Initiative;
@@ -17,6 +15,8 @@ import org.hito.initiative.InitiativeFormalised;
 import org.hito.initiative.InitiativePlacedAnew;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
+import org.hito.workflow.engine.Processes;
+import org.hito.workflow.task.InboxTasks;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -126,6 +126,6 @@ public class OpenFoundings {
     }
 
     static TrailEntry entry(Founding founding, String event) {
-        return TrailEntry.of(Stream.initiative(founding.initiative()), event);
+        return TrailEntry.of(AuditStream.initiative(founding.initiative()), event);
     }
 }

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.Trail;
 import org.hito.council.condition.OvertakeConditions;
-import org.hito.inbox.Notices;
 import org.hito.initiative.TeamRole;
 import org.hito.project.assessment.Assessment;
 import org.hito.project.assessment.Assessments;
@@ -25,6 +24,7 @@ import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.ProjectTrail;
 import org.hito.project.register.Projects;
 import org.hito.project.register.Turn;
+import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -163,7 +163,7 @@ public class DecideGate {
             return null;
         }
         GateDeciders.Decider decider = deciders.of(project);
-        decider.leave(person).orRefuse();
+        decider.permission(person).require();
         return decider.rule();
     }
 

@@ -5,24 +5,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.actor.funding.MoneyRefusals;
-import org.hito.actor.register.TeamAccess;
 import org.hito.audit.Trail;
 import org.hito.form.FieldError;
-import org.hito.inbox.Answers;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.SentForm;
-import org.hito.inbox.StartForm;
-import org.hito.inbox.StartForms;
-import org.hito.inbox.TaskForms;
+import org.hito.initiative.TeamAccess;
+import org.hito.organisation.funding.MoneyRefusals;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectTrail;
 import org.hito.project.register.Projects;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.command.SentForm;
+import org.hito.workflow.task.StartForm;
+import org.hito.workflow.task.StartForms;
+import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
@@ -83,19 +83,19 @@ public class RecordSpending implements StartForm {
         if (project == null) {
             throw new BadInput("problem.form-needs-project");
         }
-        team.leave(access.visible(project).initiative()).orRefuse();
+        team.permission(access.visible(project).initiative()).require();
         return FormPrefill.NONE;
     }
 
     @Override
-    public Leave leave(@Nullable UUID project) {
-        return leave(projects.get(Objects.requireNonNull(project)));
+    public Permission permission(@Nullable UUID project) {
+        return permission(projects.get(Objects.requireNonNull(project)));
     }
 
     /** For whoever sees the project. */
-    public Leave leave(Project project) {
-        Leave leave = team.leave(project.initiative());
-        return leave.isGiven() ? money.leave(project) : leave;
+    public Permission permission(Project project) {
+        Permission permission = team.permission(project.initiative());
+        return permission.isGranted() ? money.permission(project) : permission;
     }
 
     /** The form for somebody who is about to fill it in. */

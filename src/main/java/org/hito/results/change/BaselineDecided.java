@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Successions;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.rule.Outcome;
-import org.hito.inbox.Notices;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
+import org.hito.workflow.task.Notices;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -69,7 +69,7 @@ class BaselineDecided {
             indicators.begin(indicator, it.baseline(), it.targets());
         }
         String event = adopted ? "results.baseline-change-adopted" : "results.baseline-change-refused";
-        TrailEntry entry = TrailEntry.of(Stream.initiative(indicator.initiative()), event)
+        TrailEntry entry = TrailEntry.of(AuditStream.initiative(indicator.initiative()), event)
                 .with("id", indicator.id().toString())
                 .with("indicator", indicator.name())
                 .with("baseline", it.baseline().value())

@@ -5,13 +5,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.actor.register.TeamAccess;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.StartForms;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.BadInput;
 import org.hito.platform.web.Amounts;
 import org.hito.platform.web.Moments;
@@ -19,6 +17,8 @@ import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.IndicatorSubject;
 import org.hito.results.indicator.Indicators;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.StartForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -128,7 +128,7 @@ public class DesignEvaluation extends StartForms.About<EvaluationDesign> {
                 clock.instant());
         designs.add(now);
         trail.record(TrailEntry.of(
-                        Stream.initiative(initiative),
+                        AuditStream.initiative(initiative),
                         before == 0 ? "results.evaluation-designed" : "results.evaluation-design-changed")
                 .with("data", filled.data())
                 .reference(filled.handed().form().reference())

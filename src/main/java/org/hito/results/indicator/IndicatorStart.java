@@ -1,13 +1,13 @@
 package org.hito.results.indicator;
 
 import java.util.UUID;
-import org.hito.actor.register.TeamAccess;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.SentForm;
-import org.hito.inbox.StartForm;
-import org.hito.inbox.StartForms;
-import org.hito.inbox.TaskForms;
-import org.hito.platform.Leave;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.Permission;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.command.SentForm;
+import org.hito.workflow.task.StartForm;
+import org.hito.workflow.task.StartForms;
+import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.node.ObjectNode;
@@ -36,13 +36,13 @@ public abstract class IndicatorStart<R> implements StartForm {
     }
 
     @Override
-    public Leave leave(@Nullable UUID indicator) {
-        return leave(indicators.recorded(indicator));
+    public Permission permission(@Nullable UUID indicator) {
+        return permission(indicators.recorded(indicator));
     }
 
     /** Leave to begin now, for whoever sees the indicator. */
-    public Leave leave(Indicator it) {
-        return access.leave(it.initiative());
+    public Permission permission(Indicator it) {
+        return access.permission(it.initiative());
     }
 
     public TaskForms.Handed offered(UUID indicator) {

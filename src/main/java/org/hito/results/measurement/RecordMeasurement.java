@@ -7,21 +7,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.actor.register.TeamAccess;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.StartForms;
-import org.hito.inbox.TaskForms;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.IndicatorStart;
 import org.hito.results.indicator.Indicators;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.StartForms;
+import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -147,7 +147,7 @@ public class RecordMeasurement extends IndicatorStart<Measurement> {
     }
 
     private static TrailEntry told(Indicator indicator, @Nullable Measurement wrong) {
-        Stream initiative = Stream.initiative(indicator.initiative());
+        AuditStream initiative = AuditStream.initiative(indicator.initiative());
         return wrong == null
                 ? TrailEntry.of(initiative, "results.measured")
                 : TrailEntry.of(initiative, "results.measurement-corrected")

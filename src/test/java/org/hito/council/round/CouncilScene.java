@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.body.BodyKind;
@@ -17,12 +17,12 @@ import org.hito.council.round.CastBallot.Said;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
-import org.hito.engine.Processes;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.initiative.Registration;
 import org.hito.testing.Community;
+import org.hito.workflow.engine.Processes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.test.context.TestComponent;
 import org.springframework.context.ApplicationEventPublisher;
@@ -166,7 +166,7 @@ public class CouncilScene {
                                     "INSERT INTO initiative_member (initiative, person, role, since) VALUES (?, ?, 'SECRETARY', now())")
                             .params(scene.initiative(), secretary)
                             .update();
-                    trail.record(TrailEntry.of(Stream.initiative(scene.initiative()), "initiative.team-joined")
+                    trail.record(TrailEntry.of(AuditStream.initiative(scene.initiative()), "initiative.team-joined")
                             .with("person", secretary.toString())
                             .with("role", "SECRETARY")
                             .with("team", team(scene.initiative()))

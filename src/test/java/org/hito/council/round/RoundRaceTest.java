@@ -12,21 +12,18 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.hito.audit.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.TrailVerifier;
 import org.hito.council.body.GiveSubstitute;
-import org.hito.council.recusal.ClaimRecusal;
-import org.hito.council.recusal.Recuse;
-import org.hito.council.recusal.RuleOnRecusal;
 import org.hito.council.round.CouncilScene.Before;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Rules;
 import org.hito.council.rule.Vote;
-import org.hito.inbox.CompleteTask;
-import org.hito.inbox.MyTasks;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.StateMoved;
 import org.hito.testing.HitoTest;
+import org.hito.workflow.task.CompleteTask;
+import org.hito.workflow.task.MyTasks;
 import org.junit.jupiter.api.RepeatedTest;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.json.JsonMapper;
@@ -196,7 +193,7 @@ class RoundRaceTest {
     }
 
     private void whole(Before council) {
-        assertThat(verifier.verify(Stream.initiative(council.initiative())).problems())
+        assertThat(verifier.verify(AuditStream.initiative(council.initiative())).problems())
                 .isEmpty();
     }
 

@@ -11,9 +11,9 @@ import org.hito.council.advisory.Consultations;
 import org.hito.council.advisory.GiveOpinion;
 import org.hito.council.advisory.OpinionRequest;
 import org.hito.council.advisory.OpinionStanding;
-import org.hito.inbox.Act;
-import org.hito.inbox.FormSubmission;
-import org.hito.inbox.SentGrounds;
+import org.hito.workflow.task.Act;
+import org.hito.workflow.task.FormSubmission;
+import org.hito.command.SentGrounds;
 import org.springframework.stereotype.Component;
 
 /** Acts on a consultation, the same for page and interface. */
@@ -36,8 +36,8 @@ class OpinionActs {
     Function<OpinionRequest, List<String>> may(Collection<OpinionRequest> all) {
         OpinionStanding reader = consultations.standing(all);
         return it -> Stream.of(
-                        close.leave(it, reader).isGiven() ? "close" : null,
-                        give.leave(it, reader).isGiven() ? "give" : null)
+                        close.permission(it, reader).isGranted() ? "close" : null,
+                        give.permission(it, reader).isGranted() ? "give" : null)
                 .filter(Objects::nonNull)
                 .toList();
     }

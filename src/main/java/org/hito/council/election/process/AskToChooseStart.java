@@ -13,24 +13,24 @@ import java.util.stream.Collectors;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.body.Seat;
-import org.hito.council.choice.Choice;
-import org.hito.council.choice.Tie;
 import org.hito.council.election.AskToChoose;
 import org.hito.council.election.process.AskToChooseForm.About;
 import org.hito.council.election.process.AskToChooseForm.BallotKind;
 import org.hito.council.election.process.AskToChooseForm.Way;
+import org.hito.council.rule.Choice;
+import org.hito.council.rule.Tie;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.inbox.Answers;
-import org.hito.inbox.FormPrefill;
-import org.hito.inbox.SentForm;
-import org.hito.inbox.StartForm;
-import org.hito.inbox.StartForms;
-import org.hito.inbox.TaskForms;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.command.SentForm;
+import org.hito.workflow.task.StartForm;
+import org.hito.workflow.task.StartForms;
+import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -81,7 +81,7 @@ public class AskToChooseStart implements StartForm {
             throw new BadInput("problem.missing", "body");
         }
         Body body = bodies.get(about);
-        ask.leave(body).orRefuse();
+        ask.permission(body).require();
         Locale locale = LocaleContextHolder.getLocale();
         return new FormPrefill(
                 json.createObjectNode()

@@ -12,7 +12,6 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.council.choice.Choice;
 import org.hito.council.round.CastBallot.Said;
 import org.hito.council.round.Condition;
 import org.hito.council.round.Round;
@@ -20,6 +19,7 @@ import org.hito.council.round.RoundList;
 import org.hito.council.round.process.ChooseAmongForm;
 import org.hito.council.round.process.ChooseAmongHandler;
 import org.hito.council.round.process.VoteOnMilestoneHandler;
+import org.hito.council.rule.Choice;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.Session;
@@ -27,16 +27,16 @@ import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionSeat;
 import org.hito.council.session.ShowHands;
 import org.hito.council.session.ShownHand;
-import org.hito.engine.DeployedForms;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.inbox.FormSubmission;
-import org.hito.inbox.FormTextSource;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Leave;
+import org.hito.platform.Permission;
+import org.hito.workflow.engine.DeployedForms;
+import org.hito.workflow.task.FormSubmission;
+import org.hito.workflow.task.FormTextSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -103,12 +103,12 @@ public class ShowOfHandsDesk {
 
     /** For whoever may write hands down now, and refused to everybody else before anything is typed. */
     public Handed asked(Session session, AgendaPoint point) {
-        leave(session, point).orRefuse();
+        permission(session, point).require();
         return handed(session, point, free(session, point));
     }
 
-    public Leave leave(Session session, AgendaPoint point) {
-        return hands.leave(session, point, access.standing(session));
+    public Permission permission(Session session, AgendaPoint point) {
+        return hands.permission(session, point, access.standing(session));
     }
 
     /** The same rows as a page showed, so that what was typed beside a name stays beside it whoever has voted since. */
@@ -211,7 +211,7 @@ public class ShowOfHandsDesk {
 
     /** @param handed the form as it was filled in */
     public void put(Session session, AgendaPoint point, Handed handed, ObjectNode sent) {
-        leave(session, point).orRefuse();
+        permission(session, point).require();
         ObjectNode accepted =
                 submission.accept(handed.schema(), sent, handed.initial(), null).data();
         ShowOfHandsForm form = json.treeToValue(accepted, ShowOfHandsForm.class);
@@ -239,7 +239,7 @@ public class ShowOfHandsDesk {
         }
         Round round = rounds.all(List.of(point.round())).get(0);
         return session.seats().stream()
-                .filter(it -> ShowHands.leave(it, point, round).isGiven())
+                .filter(it -> ShowHands.permission(it, point, round).isGranted())
                 .toList();
     }
 

@@ -8,8 +8,8 @@ import org.hito.council.session.ArrangeAgenda;
 import org.hito.council.session.KeepPapers;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
-import org.hito.inbox.ActTold;
 import org.hito.platform.Ids;
+import org.hito.workflow.task.ActTold;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -59,7 +59,7 @@ class AgendaPages {
     @GetMapping("/agenda")
     String agenda(@PathVariable String id, Model model) {
         Session session = seen(id);
-        arrange.leave(session, access.standing(session)).orRefuse();
+        arrange.permission(session, access.standing(session)).require();
         SessionView meeting = views.of(session);
         return show(
                 meeting,
@@ -100,7 +100,7 @@ class AgendaPages {
                 return "council.agenda.arranged";
             });
         }
-        arrange.leave(session, access.standing(session)).orRefuse();
+        arrange.permission(session, access.standing(session)).require();
         SessionView meeting = views.of(session);
         List<Row> rows = new ArrayList<>();
         for (int i = 0; i < point.size(); i++) {

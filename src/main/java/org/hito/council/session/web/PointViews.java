@@ -9,14 +9,11 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.council.agenda.Attendants;
-import org.hito.council.agenda.Guest;
-import org.hito.council.choice.Choice;
-import org.hito.council.consent.ObjectToConsent;
-import org.hito.council.consent.ProposeConsent;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Paper;
 import org.hito.council.round.InRoom;
+import org.hito.council.round.ObjectToConsent;
+import org.hito.council.round.ProposeConsent;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAct;
@@ -25,9 +22,12 @@ import org.hito.council.round.RoundStanding;
 import org.hito.council.round.RoundStandings;
 import org.hito.council.round.web.ChoiceViews;
 import org.hito.council.round.web.RoundView;
+import org.hito.council.rule.Choice;
 import org.hito.council.rule.Tally;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.AgendaStatus;
+import org.hito.council.session.Attendants;
+import org.hito.council.session.Guest;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionSeat;
 import org.hito.council.session.SessionStanding;
@@ -254,7 +254,7 @@ class PointViews {
     private Stream<String> consents(Round round) {
         RoundStanding reader = standings.of(round);
         return Stream.of(propose, object)
-                .filter(it -> it.leave(round, reader).isGiven())
+                .filter(it -> it.permission(round, reader).isGranted())
                 .map(RoundAct::name);
     }
 }

@@ -12,15 +12,15 @@ import org.hito.creation.arrival.RecordMinutes;
 import org.hito.document.Documents;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.inbox.StartFormPage;
-import org.hito.inbox.StartFormPage.Around;
-import org.hito.inbox.TaskForms;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Ids;
+import org.hito.workflow.task.StartFormPage;
+import org.hito.workflow.task.StartFormPage.Around;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.util.MultiValueMap;
@@ -99,11 +99,11 @@ class ArrivalPages {
                         .findFirst()
                         .orElse(null));
         model.addAttribute(
-                "directs", access.leave(initiative, TeamRole.DIRECTOR).isGiven());
-        model.addAttribute("corrects", correction.leave(initiative, arrival).isGiven());
+                "directs", access.permission(initiative, TeamRole.DIRECTOR).isGranted());
+        model.addAttribute("corrects", correction.permission(initiative, arrival).isGranted());
         model.addAttribute(
                 "late", arrival.confirmation() == Arrival.Confirmation.OPEN && ask.council(initiative) != null);
-        model.addAttribute("asks", ask.leave(initiative, arrival).isGiven());
+        model.addAttribute("asks", ask.permission(initiative, arrival).isGranted());
         return "creation/arrival";
     }
 
@@ -135,7 +135,7 @@ class ArrivalPages {
     String correction(@PathVariable String id, Model model) {
         UUID initiative = Ids.ofInitiative(id);
         TaskForms.Handed form = correction.handed(initiative);
-        correction.leave(initiative).orRefuse();
+        correction.permission(initiative).require();
         return page.blank(around(initiative, CORRECTION), form, model);
     }
 

@@ -1,0 +1,89 @@
+package org.hito.firms.abroad.web;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.command.Commands;
+import org.hito.firms.abroad.MarketStage;
+import org.hito.firms.abroad.MarketStep;
+import org.hito.firms.abroad.Markets;
+import org.hito.firms.abroad.RecordMarketStep;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeFrames;
+import org.hito.platform.Ids;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+
+/** Firms of an initiative by market abroad, as a picture and a table. */
+@Controller
+@RequestMapping("/initiatives/{id}/markets")
+class MarketPages {
+
+    private final Markets markets;
+    private final InitiativeFrames frames;
+    private final InitiativeAccess access;
+    private final Commands commands;
+
+    MarketPages(Markets markets, InitiativeFrames frames, InitiativeAccess access, Commands commands) {
+        this.markets = markets;
+        this.frames = frames;
+        this.access = access;
+        this.commands = commands;
+    }
+
+    /**
+     * One market.
+     *
+     * @param stages in the order of the way, each with the firms that stand there
+     */
+    record Market(String name, List<Stage> stages) {
+
+        int firms() {
+            return stages.stream().mapToInt(it -> it.firms().size()).sum();
+        }
+    }
+
+    record Stage(MarketStage stage, List<MarketStep> firms) {}
+
+    @GetMapping
+    String all(@PathVariable String id, Model model) {
+        UUID initiative = Ids.ofInitiative(id);
+        List<MarketStep> steps = markets.steps(initiative);
+        List<MarketStep> standing = Markets.standing(steps);
+        model.addAttribute("initiative", frames.of(initiative));
+        model.addAttribute("records", commands.permits(RecordMarketStep.class, access.visible(initiative)));
+        model.addAttribute("stages", MarketStage.values());
+        model.addAttribute("markets", byMarket(standing));
+        model.addAttribute(
+                "standing",
+                standing.stream()
+                        .sorted(Comparator.comparing(
+                                        (MarketStep it) -> it.firm().name())
+                                .thenComparing(MarketStep::marketName))
+                        .toList());
+        return "business/markets";
+    }
+
+    /** Where most firms are comes first. */
+    private static List<Market> byMarket(List<MarketStep> standing) {
+        Map<String, List<MarketStep>> found = standing.stream().collect(Collectors.groupingBy(MarketStep::marketName));
+        return found.entrySet().stream()
+                .map(it -> new Market(
+                        it.getKey(),
+                        Stream.of(MarketStage.values())
+                                .map(stage -> new Stage(
+                                        stage,
+                                        it.getValue().stream()
+                                                .filter(step -> step.stage() == stage)
+                                                .toList()))
+                                .toList()))
+                .sorted(Comparator.comparing((Market it) -> -it.firms()).thenComparing(Market::name))
+                .toList();
+    }
+}

@@ -1,0 +1,76 @@
+package org.hito.firms.network;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.form.FormOption;
+import org.hito.initiative.TeamAccess;
+import org.hito.organisation.enrolment.Participation;
+import org.hito.organisation.register.Organisations;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A firm of the initiative joins a network, or returns to it. */
+@CommandRoute(name = "join-network", summary = "Add a firm to a network", page = "/networks/{id}/join", operation = "firmNetwork_join", notice = "firm-network.joined", may = "join")
+@CommandForm(title = "firm-network.join")
+public class JoinNetwork implements FormCommand<FirmNetwork, None> {
+
+
+    private final FirmNetworkTable table;
+    private final Participation participation;
+    private final Organisations organisations;
+    private final NetworkTrail trail;
+    private final CommunityCalendar calendar;
+    private final JsonMapper json;
+    private final TeamAccess team;
+
+    JoinNetwork(FirmNetworkTable table, Participation participation, Organisations organisations, NetworkTrail trail, CommunityCalendar calendar, JsonMapper json, TeamAccess team) {
+        this.table = table;
+        this.participation = participation;
+        this.organisations = organisations;
+        this.trail = trail;
+        this.calendar = calendar;
+        this.json = json;
+        this.team = team;
+    }
+
+    @Override
+    public Permission permission(FirmNetwork network) {
+        return team.permission(network.initiative());
+    }
+
+    @Override
+    public FormPrefill prefill(FirmNetwork network) {
+        Set<String> members = network.current().stream().map(it -> it.firm().id().toString()).collect(Collectors.toSet());
+        List<FormOption> others = participation.options(network.initiative()).stream()
+                .filter(firm -> !members.contains(firm.value()))
+                .toList();
+        if (others.isEmpty()) {
+            throw StateMoved.slip("problem.all-in-network");
+        }
+        ObjectNode data = json.createObjectNode().put("day", calendar.today().toString());
+        return new FormPrefill(data, Map.of("firms", others));
+    }
+
+    @Override
+    public None execute(FirmNetwork network, FormInput input) {
+        participation.mustTakePart(network.initiative(), Stream.of(input.raw().path("firm").asString("")));
+        JoinNetworkForm form = input.validate(
+                JoinNetworkForm.class,
+                answers -> answers.notBefore("day", answers.text("firm").flatMap(network::left).orElse(network.foundedOn())));
+        table.join(network.id(), form.firm(), form.day());
+        trail.joined(network, organisations.name(form.firm()), form.day().toString());
+        return None.NONE;
+    }
+}

@@ -1,0 +1,104 @@
+package org.hito.firms.network;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.form.FieldError;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A firm leaves a network. Its earlier activity stays on record. */
+@CommandRoute(name = "leave-network", summary = "Record that a firm has left a network", page = "/networks/{id}/leave", operation = "firmNetwork_leave", notice = "firm-network.left", may = "leave")
+@CommandForm(title = "firm-network.leave")
+public class LeaveNetwork implements FormCommand<FirmNetwork, None> {
+
+
+    /** Letters of what a network did that a refusal repeats. */
+    private static final int LONGEST = 80;
+
+    private final FirmNetworkTable table;
+    private final NetworkTrail trail;
+    private final CommunityCalendar calendar;
+    private final JsonMapper json;
+    private final TeamAccess team;
+
+    LeaveNetwork(FirmNetworkTable table, NetworkTrail trail, CommunityCalendar calendar, JsonMapper json, TeamAccess team) {
+        this.table = table;
+        this.trail = trail;
+        this.calendar = calendar;
+        this.json = json;
+        this.team = team;
+    }
+
+    @Override
+    public Permission permission(FirmNetwork network) {
+        return team.permission(network.initiative());
+    }
+
+    @Override
+    public FormPrefill prefill(FirmNetwork network) {
+        List<FirmNetwork.Member> members = network.current();
+        if (members.isEmpty()) {
+            throw new StateMoved("problem.nobody-in-network");
+        }
+        ObjectNode data = json.createObjectNode().put("day", calendar.today().toString());
+        return new FormPrefill(data, Map.of("firms", members.stream().map(FirmNetworks::option).toList()));
+    }
+
+    @Override
+    public None execute(FirmNetwork network, FormInput input) {
+        LeaveNetworkForm form = input.validate(LeaveNetworkForm.class, answers -> tooEarly(network, answers));
+        FirmNetwork.Member member = member(network, form.firm().toString()).findFirst().orElseThrow();
+        table.leave(network.id(), form.firm(), form.day(), form.grounds());
+        trail.left(network, member.firm().name(), form.day().toString(), form.grounds());
+        return None.NONE;
+    }
+
+    private static Stream<FirmNetwork.Member> member(FirmNetwork network, String firm) {
+        return network.current().stream().filter(it -> it.firm().id().toString().equals(firm));
+    }
+
+    private static List<FieldError> tooEarly(FirmNetwork network, Answers answers) {
+        return answers.text("firm").stream()
+                .flatMap(it -> member(network, it))
+                .flatMap(it -> Stream.concat(
+                                answers.notBefore("day", it.since()).stream(), stillThere(network, it, answers))
+                        .limit(1))
+                .toList();
+    }
+
+    /** Whoever came to a meeting had not left; the last thing it took part in is named. */
+    private static Stream<FieldError> stillThere(FirmNetwork network, FirmNetwork.Member it, Answers answers) {
+        return network.last(it.firm().id()).stream()
+                .filter(event -> answers.day("day").filter(event.day()::isAfter).isPresent())
+                .map(event -> new FieldError(
+                        "day",
+                        "min",
+                        Map.of(
+                                "kind",
+                                event.meeting() ? "met" : "took-part",
+                                "limit",
+                                event.day().toString(),
+                                "actual",
+                                brief(event.words()))));
+    }
+
+    /** Enough to know which one it was. */
+    private static String brief(String words) {
+        String line = words.strip().lines().findFirst().orElse("").replaceAll("[.\\s]+$", "");
+        return line.codePointCount(0, line.length()) <= LONGEST
+                ? line
+                : line.substring(0, line.offsetByCodePoints(0, LONGEST)).stripTrailing() + "…";
+    }
+}

@@ -1,0 +1,79 @@
+package org.hito.organisation.funding.web;
+
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.organisation.funding.ContributionList;
+import org.hito.organisation.funding.ContributionSource;
+import org.hito.organisation.funding.ContributionStatus;
+import org.hito.organisation.register.Organisations;
+import org.hito.platform.Constants;
+import org.hito.platform.Ids;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Reads contributions. */
+@RestController
+@RequestMapping("/api")
+class ContributionApi {
+
+    private final ContributionList list;
+    private final ContributionViews views;
+    private final Organisations organisations;
+
+    ContributionApi(ContributionList list, ContributionViews views, Organisations organisations) {
+        this.list = list;
+        this.views = views;
+        this.organisations = organisations;
+    }
+
+    /** Of the initiatives that the caller sees, the newest first; withdrawn ones only by {@code status=WITHDRAWN}. */
+    @GetMapping("/contributions")
+    PageOf<ContributionJson> list(
+            @RequestParam(required = false) @Nullable String initiative,
+            @RequestParam(required = false) @Nullable String project,
+            @RequestParam(required = false) @Nullable String organisation,
+            @RequestParam(defaultValue = "") String source,
+            @RequestParam(defaultValue = "") String status,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
+        ContributionSource from = Constants.ifNamed(ContributionSource.values(), source);
+        ContributionStatus now = Constants.ifNamed(ContributionStatus.values(), status);
+        Optional<Ids.Filter> of = Ids.filter(initiative);
+        Optional<Ids.Filter> about = Ids.filter(project);
+        Optional<Ids.Filter> by = Ids.filter(organisation);
+        int rows = PageLimit.of(limit);
+        if (of.isEmpty() || about.isEmpty() || by.isEmpty()) {
+            return PageOf.empty();
+        }
+        return page(
+                new ContributionList.Filter(
+                        of.get().id(), about.get().id(), by.get().id(), from, now),
+                after,
+                rows);
+    }
+
+    /** What an organisation gives to the initiatives that the caller sees, the newest first. */
+    @GetMapping("/actors/{id}/contributions")
+    PageOf<ContributionJson> ofActor(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
+        UUID actor = organisations.get(Ids.of(id, "problem.actor-not-found")).id();
+        return page(new ContributionList.Filter(null, null, actor, null, null), after, PageLimit.of(limit));
+    }
+
+    private PageOf<ContributionJson> page(ContributionList.Filter filter, @Nullable String after, int limit) {
+        return list.page(filter, after, limit).with(views::all);
+    }
+
+    @GetMapping("/contributions/{id}")
+    ContributionJson contribution(@PathVariable String id) {
+        return views.view(views.seen(id));
+    }
+}

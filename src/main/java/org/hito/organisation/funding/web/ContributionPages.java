@@ -1,0 +1,50 @@
+package org.hito.organisation.funding.web;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.document.DocumentView;
+import org.hito.document.Documents;
+import org.hito.organisation.funding.Contribution;
+import org.hito.organisation.funding.ProjectsFunded;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+
+/** A contribution: what was promised, what came in and what it was spent on. */
+@Controller
+@RequestMapping("/contributions/{id}")
+class ContributionPages {
+
+    private final ContributionViews views;
+    private final ProjectsFunded projects;
+    private final Documents documents;
+
+    ContributionPages(ContributionViews views, ProjectsFunded projects, Documents documents) {
+        this.views = views;
+        this.projects = projects;
+        this.documents = documents;
+    }
+
+    @GetMapping
+    String contribution(@PathVariable String id, Model model) {
+        Contribution contribution = views.seen(id);
+        ContributionJson told = views.view(contribution);
+        List<String> files =
+                Stream.concat(told.evidence().stream(), contributionFiles(told)).toList();
+        Map<String, String> names = documents.views(contribution.initiative(), files).stream()
+                .collect(Collectors.toMap(it -> it.id().toString(), DocumentView::name));
+        model.addAttribute("told", told);
+        model.addAttribute("files", names);
+        model.addAttribute("stopped", projects.frozen(contribution).orElse(null));
+        return "actor/contribution";
+    }
+
+    private static Stream<String> contributionFiles(ContributionJson told) {
+        List<ContributionJson.MovementJson> movements = told.movements();
+        return movements == null ? Stream.empty() : movements.stream().flatMap(it -> it.evidence().stream());
+    }
+}
