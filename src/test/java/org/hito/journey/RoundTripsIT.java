@@ -1,7 +1,7 @@
 package org.hito.journey;
 
-import org.hito.actor.register.ActorRegister;
-import org.hito.actor.register.KnownFirm;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.KnownFirm;
 import org.hito.council.rule.Vote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
