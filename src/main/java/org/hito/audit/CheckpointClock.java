@@ -1,38 +1,36 @@
 package org.hito.audit;
 
 import java.time.Duration;
-import org.hito.platform.RegularWork;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Makes a checkpoint at the start, every hour and at the end and sends it on, and looks through everything every hour, in one thread of its own.
+ * Makes a checkpoint at the start, every hour and at the end and sends it on, and looks through everything every hour.
  * A run that did not come to its end is told: what it wrote last is proved by files alone that whoever writes there can cut.
  */
 @Component
 class CheckpointClock implements SmartLifecycle {
 
+    private static final Logger LOG = LoggerFactory.getLogger(CheckpointClock.class);
     private static final Duration AT_THE_END = Duration.ofSeconds(15);
 
     private final Checkpoints checkpoints;
     private final TrailVerifier verifier;
     private final RecordCheck records;
-    private final WholeLooks looks;
     private final Trail trail;
     private final TransactionTemplate transaction;
     private final ApplicationEventPublisher events;
-    private final RegularWork work = new RegularWork("checkpoints", "The trail could not be checked");
     private volatile boolean running;
 
     CheckpointClock(
             Checkpoints checkpoints,
             TrailVerifier verifier,
             RecordCheck records,
-            WholeLooks looks,
             Trail trail,
             TransactionTemplate transaction,
             ApplicationEventPublisher events) {
@@ -40,7 +38,6 @@ class CheckpointClock implements SmartLifecycle {
         this.checkpoints = checkpoints;
         this.verifier = verifier;
         this.records = records;
-        this.looks = looks;
         this.trail = trail;
         this.transaction = transaction;
     }
@@ -62,14 +59,18 @@ class CheckpointClock implements SmartLifecycle {
                                 .with("since", last.at().toString()))));
     }
 
-    @EventListener
-    void ready(ApplicationReadyEvent event) {
-        work.begin(Duration.ZERO, this::next);
-        work.begin(looks.first(0), verifier::verifyAll);
-        work.begin(looks.first(0), records::compare);
+    @Scheduled(initialDelayString = "#{@wholeLooks.first(0)}", fixedDelayString = "1h")
+    void verifyHashes() {
+        verifier.verifyAll();
     }
 
-    private void next() {
+    @Scheduled(initialDelayString = "#{@wholeLooks.first(0)}", fixedDelayString = "1h")
+    void compareRecords() {
+        records.compare();
+    }
+
+    @Scheduled(fixedDelayString = "1h")
+    void next() {
         send(checkpoints.make());
     }
 
@@ -81,7 +82,22 @@ class CheckpointClock implements SmartLifecycle {
     @Override
     public void stop() {
         running = false;
-        work.stopAfter(() -> send(checkpoints.end()), AT_THE_END);
+        Thread last = new Thread(this::sendLast, "last-checkpoint");
+        last.setDaemon(true);
+        last.start();
+        try {
+            last.join(AT_THE_END.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void sendLast() {
+        try {
+            send(checkpoints.end());
+        } catch (RuntimeException e) {
+            LOG.error("The last checkpoint could not be made", e);
+        }
     }
 
     @Override

@@ -21,7 +21,11 @@ public class WholeLooks {
         this.after = after;
     }
 
-    /** @param turn from 0 on, so that they do not all come at once */
+    /**
+     * The initial delay of a check, for {@code @Scheduled(initialDelayString = "#{@wholeLooks.first(0)}")}.
+     *
+     * @param turn counts from 0, so that the checks do not all begin at once
+     */
     public Duration first(int turn) {
         return after.plus(APART.multipliedBy(turn));
     }

@@ -1,29 +1,24 @@
 package org.hito.notification;
 
-import jakarta.annotation.PreDestroy;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.hito.notification.smtp.Masked;
+import org.hito.platform.scheduling.Scheduling;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Goes round: whom to tell, which reminders and daily mails are due, what waits to be sent. One thread a node, any number of nodes. */
+/** Goes round: whom to tell, which reminders and daily mails are due, what waits to be sent. Any number of instances may do so. */
 @Component
 @EnableConfigurationProperties(NotificationSettings.class)
 class MailRounds {
 
     private static final Logger LOG = LoggerFactory.getLogger(MailRounds.class);
     private static final Duration SLOW = Duration.ofMinutes(1);
-    private static final Duration GRACE = Duration.ofSeconds(10);
 
     private final Addressing addressing;
     private final Kinds kinds;
@@ -33,7 +28,6 @@ class MailRounds {
     private final NotificationSettings settings;
     private final boolean somewhere;
     private final Clock clock;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(MailRounds::named);
     private Instant slowAgain = Instant.EPOCH;
 
     MailRounds(
@@ -55,31 +49,12 @@ class MailRounds {
         this.clock = clock;
     }
 
-    @EventListener
-    void start(ApplicationReadyEvent event) {
-        if (somewhere && settings.scheduled()) {
-            long pause = settings.every().toMillis();
-            thread.scheduleWithFixedDelay(this::safely, pause, pause, TimeUnit.MILLISECONDS);
+    /** Logs a failure itself, because the exception may contain addresses. */
+    @Scheduled(initialDelayString = "${hito.mail.every:5s}", fixedDelayString = "${hito.mail.every:5s}", scheduler = Scheduling.FREQUENT)
+    void roundIfEnabled() {
+        if (!somewhere || !settings.scheduled()) {
+            return;
         }
-    }
-
-    /** Lets the mail in hand be answered for. */
-    @PreDestroy
-    void stop() throws InterruptedException {
-        thread.shutdown();
-        if (!thread.awaitTermination(GRACE.toSeconds(), TimeUnit.SECONDS)) {
-            thread.shutdownNow();
-        }
-    }
-
-    private static Thread named(Runnable work) {
-        Thread thread = new Thread(work, "mail");
-        thread.setDaemon(true);
-        return thread;
-    }
-
-    /** A round that fails is told and the next one comes. */
-    private void safely() {
         try {
             round();
         } catch (RuntimeException e) {

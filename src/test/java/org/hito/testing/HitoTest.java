@@ -54,6 +54,7 @@ import org.springframework.test.context.TestExecutionListeners;
 @ActiveProfiles("test")
 @Import({
     As.class,
+    AwaitStartupJobs.class,
     Community.class,
     CouncilScene.class,
     CreationScene.class,

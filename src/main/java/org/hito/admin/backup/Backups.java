@@ -18,6 +18,7 @@ import org.hito.platform.backup.BackupPlace.Kept;
 import org.hito.platform.backup.OwnedDatabase;
 import org.hito.platform.backup.TakeBackup;
 import org.hito.platform.database.DatabaseOfSettings;
+import org.hito.platform.scheduling.OnTheHour;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -109,6 +110,7 @@ public class Backups {
     }
 
     /** Makes and checks a backup if one is due. Old backups are deleted only after the new one has proved restorable. */
+    @OnTheHour
     void next() {
         if (!wanted || !due()) {
             return;

@@ -1,15 +1,12 @@
 package org.hito.admin.retention;
 
-import jakarta.annotation.PreDestroy;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import org.hito.platform.RegularWork;
 import org.hito.workflow.engine.EndedProcesses;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -20,7 +17,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 class OldSteps {
 
-    private static final Duration FIRST = Duration.ofMinutes(10);
     private static final int AT_ONCE = 50;
 
     private final EndedProcesses ended;
@@ -29,7 +25,6 @@ class OldSteps {
     private final TransactionTemplate transaction;
     private final Clock clock;
     private final Duration keep;
-    private final RegularWork work = new RegularWork("old-steps", "Steps of long ago could not be moved");
 
     OldSteps(
             EndedProcesses ended,
@@ -53,6 +48,7 @@ class OldSteps {
     }
 
     /** Nothing moves while a hold for a case stands for everything. */
+    @Scheduled(initialDelayString = "10m", fixedDelayString = "1h")
     void move() {
         if (keep.isZero() || holds.onEverything()) {
             return;
@@ -71,15 +67,5 @@ class OldSteps {
             return some;
         });
         return moved == null ? 0 : moved;
-    }
-
-    @EventListener
-    void start(ApplicationReadyEvent event) {
-        work.begin(FIRST, this::move);
-    }
-
-    @PreDestroy
-    void stop() {
-        work.stop();
     }
 }

@@ -1,6 +1,5 @@
 package org.hito.audit.record;
 
-import jakarta.annotation.PreDestroy;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -18,12 +17,9 @@ import org.hito.audit.TrailAlarm;
 import org.hito.audit.TrailEntry;
 import org.hito.audit.TrailVerifier.Flaw;
 import org.hito.audit.TrailedRecords;
-import org.hito.audit.WholeLooks;
-import org.hito.platform.RegularWork;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.core.JacksonException;
@@ -65,25 +61,21 @@ public class SearchCheck implements TrailedRecords {
     private final JdbcClient jdbc;
     private final EntryCheck entries;
     private final RecordCheck records;
-    private final WholeLooks looks;
     private final Trail trail;
     private final TransactionTemplate transaction;
     private final JsonMapper json;
-    private final RegularWork work = new RegularWork("search", "What entries are found by could not be put right");
     private volatile long compared;
 
     SearchCheck(
             JdbcClient jdbc,
             EntryCheck entries,
             RecordCheck records,
-            WholeLooks looks,
             Trail trail,
             TransactionTemplate transaction,
             JsonMapper json) {
         this.jdbc = jdbc;
         this.entries = entries;
         this.records = records;
-        this.looks = looks;
         this.trail = trail;
         this.transaction = transaction;
         this.json = json;
@@ -158,6 +150,7 @@ public class SearchCheck implements TrailedRecords {
     }
 
     /** The trail tells what could not be found before it can be found again. */
+    @Scheduled(initialDelayString = "#{@wholeLooks.first(2)}", fixedDelayString = "1h")
     public void putRight() {
         Set<Place> seen = new HashSet<>();
         List<Place> wrong;
@@ -223,15 +216,5 @@ public class SearchCheck implements TrailedRecords {
         } catch (JacksonException spoiled) {
             return List.of();
         }
-    }
-
-    @EventListener
-    void start(ApplicationReadyEvent event) {
-        work.begin(looks.first(2), this::putRight);
-    }
-
-    @PreDestroy
-    void stop() {
-        work.stop();
     }
 }

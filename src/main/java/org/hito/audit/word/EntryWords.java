@@ -1,18 +1,12 @@
 package org.hito.audit.word;
 
-import jakarta.annotation.PreDestroy;
-import java.time.Duration;
-import org.hito.platform.RegularWork;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /** What entries are found by. It is taken up before each search, and every hour, so that nobody who searches waits for much. */
 @Component
 public class EntryWords {
-
-    private static final Duration FIRST = Duration.ofMinutes(1);
 
     /** In the order of time, so that who goes back in it finds neighbours on one page of the table. */
     private static final String NEW =
@@ -31,24 +25,14 @@ public class EntryWords {
             """;
 
     private final JdbcClient jdbc;
-    private final RegularWork work = new RegularWork("words", "What entries are found by could not be taken up");
 
     EntryWords(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 
     /** Whatever was written since the last time. */
+    @Scheduled(initialDelayString = "1m", fixedDelayString = "1h")
     public void takeUp() {
         jdbc.sql(NEW).update();
-    }
-
-    @EventListener
-    void start(ApplicationReadyEvent event) {
-        work.begin(FIRST, this::takeUp);
-    }
-
-    @PreDestroy
-    void stop() {
-        work.stop();
     }
 }

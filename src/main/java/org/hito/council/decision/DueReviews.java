@@ -9,6 +9,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.Notices;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -37,6 +38,7 @@ public class DueReviews {
 
     /** A second node waits for the rows and finds them told. */
     @Transactional
+    @Scheduled(initialDelayString = "1m", fixedDelayString = "1h")
     public void tell() {
         jdbc.sql(
                         """

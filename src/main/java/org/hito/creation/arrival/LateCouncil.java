@@ -1,7 +1,5 @@
 package org.hito.creation.arrival;
 
-import jakarta.annotation.PreDestroy;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,9 +9,7 @@ import org.hito.council.body.Seat;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.RegularWork;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
@@ -23,15 +19,11 @@ import org.springframework.stereotype.Component;
 @Component
 public class LateCouncil {
 
-    private static final Duration FIRST = Duration.ofMinutes(5);
-
     private final ArrivalRegister arrivals;
     private final AskToConfirm ask;
     private final Initiatives initiatives;
     private final Bodies bodies;
     private final CurrentActor currentActor;
-    private final RegularWork work =
-            new RegularWork("late-council", "A council could not be asked about initiatives that came before it");
     private Map<UUID, List<Seat>> before = Map.of();
 
     LateCouncil(
@@ -47,16 +39,7 @@ public class LateCouncil {
         this.currentActor = currentActor;
     }
 
-    @EventListener
-    void start(ApplicationReadyEvent event) {
-        work.begin(FIRST, this::ask);
-    }
-
-    @PreDestroy
-    void stop() {
-        work.stop();
-    }
-
+    @Scheduled(initialDelayString = "5m", fixedDelayString = "1h")
     public synchronized void ask() {
         Map<UUID, List<Seat>> now = new HashMap<>();
         List<UUID> ready = arrivals.neverAsked().stream()

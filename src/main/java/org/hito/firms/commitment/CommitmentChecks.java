@@ -1,8 +1,6 @@
 package org.hito.firms.commitment;
 
-import jakarta.annotation.PreDestroy;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -13,10 +11,9 @@ import org.hito.initiative.InitiativeClosed;
 import org.hito.platform.Actor;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.RegularWork;
 import org.hito.workflow.engine.Processes;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -29,7 +26,6 @@ public class CommitmentChecks {
     public static final String PROCESS = "commitment-check";
 
     private static final String TOLD = "business.commitments-told";
-    private static final Duration FIRST = Duration.ofMinutes(25);
 
     private final CommitmentTable table;
     private final Processes processes;
@@ -37,7 +33,6 @@ public class CommitmentChecks {
     private final CurrentActor currentActor;
     private final TransactionTemplate transaction;
     private final Clock clock;
-    private final RegularWork work = new RegularWork("commitments", "Nobody could be asked what became of commitments");
 
     CommitmentChecks(
             CommitmentTable table,
@@ -54,17 +49,8 @@ public class CommitmentChecks {
         this.clock = clock;
     }
 
-    @EventListener
-    void start(ApplicationReadyEvent event) {
-        work.begin(FIRST, this::ask);
-    }
-
-    @PreDestroy
-    void stop() {
-        work.stop();
-    }
-
     /** Each initiative by itself; a second node finds them asked. */
+    @Scheduled(initialDelayString = "25m", fixedDelayString = "1h")
     public void ask() {
         Map<UUID, List<UUID>> due = table.due(calendar.today()).stream()
                 .collect(Collectors.groupingBy(

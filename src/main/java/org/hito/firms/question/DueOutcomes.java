@@ -1,16 +1,12 @@
 package org.hito.firms.question;
 
-import jakarta.annotation.PreDestroy;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.hito.firms.need.Needs;
 import org.hito.platform.Actor;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.RegularWork;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -18,15 +14,12 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 public class DueOutcomes {
 
-    private static final Duration FIRST = Duration.ofMinutes(20);
-
     private final FirmQuestionTable table;
     private final Needs needs;
     private final AskFirm ask;
     private final CommunityCalendar calendar;
     private final CurrentActor currentActor;
     private final TransactionTemplate transaction;
-    private final RegularWork work = new RegularWork("outcomes", "Firms could not be asked what answers brought them");
 
     DueOutcomes(
             FirmQuestionTable table,
@@ -43,17 +36,8 @@ public class DueOutcomes {
         this.transaction = transaction;
     }
 
-    @EventListener
-    void start(ApplicationReadyEvent event) {
-        work.begin(FIRST, this::ask);
-    }
-
-    @PreDestroy
-    void stop() {
-        work.stop();
-    }
-
     /** Each by itself; a second node finds them asked. */
+    @Scheduled(initialDelayString = "20m", fixedDelayString = "1h")
     public void ask() {
         List<UUID> due = table.due(calendar.today());
         if (!due.isEmpty()) {

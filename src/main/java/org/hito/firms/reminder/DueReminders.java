@@ -1,14 +1,10 @@
 package org.hito.firms.reminder;
 
-import jakarta.annotation.PreDestroy;
-import java.time.Duration;
 import java.util.List;
 import org.hito.platform.Actor;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.RegularWork;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -16,15 +12,12 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 public class DueReminders {
 
-    private static final Duration FIRST = Duration.ofMinutes(25);
-
     private final OwedTable table;
     private final ReminderPolicy policy;
     private final RemindPayment remind;
     private final CommunityCalendar calendar;
     private final CurrentActor currentActor;
     private final TransactionTemplate transaction;
-    private final RegularWork work = new RegularWork("reminders", "Firms could not be reminded of what they owe");
 
     DueReminders(
             OwedTable table,
@@ -41,17 +34,8 @@ public class DueReminders {
         this.transaction = transaction;
     }
 
-    @EventListener
-    void start(ApplicationReadyEvent event) {
-        work.begin(FIRST, this::remind);
-    }
-
-    @PreDestroy
-    void stop() {
-        work.stop();
-    }
-
     /** Each by itself, as it stands at that moment. */
+    @Scheduled(initialDelayString = "25m", fixedDelayString = "1h")
     public void remind() {
         List<Owed> due = table.expected(policy.first(calendar.today()), policy.last(calendar.today())).stream()
                 .filter(this::due)

@@ -1,30 +1,22 @@
 package org.hito.identity.community;
 
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.hito.platform.CommunityProfile;
+import org.hito.platform.scheduling.Scheduling;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.event.TransactionalEventListener;
 
 /** Keeps in memory what the community has decided; looks again every few seconds, because another copy of Hito may have taken a decision. */
 @Component
-class ProfileKeeper implements SmartInitializingSingleton, DisposableBean {
+class ProfileKeeper implements SmartInitializingSingleton {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProfileKeeper.class);
-    private static final int EVERY_SECONDS = 10;
 
     private final SettingTable table;
     private final CommunityProfile profile;
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(work -> {
-        Thread thread = new Thread(work, "community-profile");
-        thread.setDaemon(true);
-        return thread;
-    });
 
     ProfileKeeper(SettingTable table, CommunityProfile profile) {
         this.table = table;
@@ -34,7 +26,6 @@ class ProfileKeeper implements SmartInitializingSingleton, DisposableBean {
     @Override
     public void afterSingletonsInstantiated() {
         read();
-        clock.scheduleWithFixedDelay(this::readSafely, EVERY_SECONDS, EVERY_SECONDS, TimeUnit.SECONDS);
     }
 
     @TransactionalEventListener
@@ -47,16 +38,12 @@ class ProfileKeeper implements SmartInitializingSingleton, DisposableBean {
     }
 
     /** A database that is away is told by others; until it is back what was known holds. */
-    private void readSafely() {
+    @Scheduled(initialDelayString = "10s", fixedDelayString = "10s", scheduler = Scheduling.FREQUENT)
+    void readSafely() {
         try {
             read();
         } catch (RuntimeException e) {
             LOG.debug("The settings of the community cannot be read", e);
         }
-    }
-
-    @Override
-    public void destroy() {
-        clock.shutdownNow();
     }
 }

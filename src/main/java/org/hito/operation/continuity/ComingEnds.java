@@ -10,6 +10,7 @@ import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.Initiatives;
 import org.hito.workflow.engine.Processes;
 import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -39,6 +40,7 @@ public class ComingEnds {
      * name or day. A second node finds them asked.
      */
     @Transactional
+    @Scheduled(initialDelayString = "1h", fixedDelayString = "1h")
     public void ask() {
         List<UUID> atWork = initiatives.atWork();
         List<Backing> due = atWork.isEmpty()

@@ -1,17 +1,13 @@
 package org.hito.platform.database;
 
 import java.io.IOException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import org.hito.platform.scheduling.Scheduling;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
@@ -19,21 +15,15 @@ import org.springframework.stereotype.Component;
  * Hito would start it again.
  */
 @Component
-class DatabaseWatch implements DisposableBean {
+class DatabaseWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseWatch.class);
-    private static final int EVERY_SECONDS = 10;
 
     /** A few files of the write-ahead log: with less the server would stop again at once. */
     private static final long TO_GO_ON_MEGABYTES = 64;
 
     private final DiskRoom room;
     private final @Nullable EmbeddedDatabase database;
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(work -> {
-        Thread thread = new Thread(work, "database-watch");
-        thread.setDaemon(true);
-        return thread;
-    });
     private boolean told;
 
     @Autowired
@@ -46,12 +36,8 @@ class DatabaseWatch implements DisposableBean {
         this.database = database;
     }
 
-    @EventListener(ApplicationReadyEvent.class)
-    void begin() {
-        clock.scheduleWithFixedDelay(this::lookSafely, 0, EVERY_SECONDS, TimeUnit.SECONDS);
-    }
-
-    private void lookSafely() {
+    @Scheduled(fixedDelayString = "10s", scheduler = Scheduling.FREQUENT)
+    void lookSafely() {
         try {
             look();
         } catch (IOException | RuntimeException e) {
@@ -76,10 +62,5 @@ class DatabaseWatch implements DisposableBean {
         if (!full && database.revive()) {
             LOG.info("The database is back");
         }
-    }
-
-    @Override
-    public void destroy() {
-        clock.shutdownNow();
     }
 }

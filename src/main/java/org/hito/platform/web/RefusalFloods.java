@@ -2,20 +2,18 @@ package org.hito.platform.web;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.MovableClock;
 import org.hito.platform.RefusalLog;
+import org.hito.platform.scheduling.Scheduling;
 import org.hito.platform.web.RefusalCounts.Refusal;
 import org.hito.platform.web.RefusalCounts.Summary;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /** Writes refusals to the audit log, and a flood of them as one summary entry once its window has ended. */
@@ -28,28 +26,25 @@ class RefusalFloods {
     private final CurrentActor currentActor;
     private final MovableClock clock;
     private final RefusalCounts counts;
-    private final ScheduledExecutorService timer;
+    private volatile boolean closing;
 
     RefusalFloods(RefusalLog log, CurrentActor currentActor, MovableClock clock, LimitSettings settings) {
         this.log = log;
         this.currentActor = currentActor;
         this.clock = clock;
         counts = new RefusalCounts(settings.identicalRefusals(), settings.refusalsPerPerson());
-        CustomizableThreadFactory threads = new CustomizableThreadFactory("refusal-summaries-");
-        threads.setDaemon(true);
-        timer = Executors.newSingleThreadScheduledExecutor(threads);
-        var unused = timer.scheduleWithFixedDelay(this::summariseExpired, 1, 1, TimeUnit.MINUTES);
     }
 
     void record(Refusal it) {
         Instant now = clock.present();
         write(counts.closeExpired(now));
         // during shutdown nothing would write the summary
-        if (timer.isShutdown() || counts.admit(it, now)) {
+        if (closing || counts.admit(it, now)) {
             log.refused(it.problem(), it.method(), it.path(), it.detail(), it.figures(), it.origin());
         }
     }
 
+    @Scheduled(initialDelayString = "1m", fixedDelayString = "1m", scheduler = Scheduling.FREQUENT)
     void summariseExpired() {
         write(counts.closeExpired(clock.present()));
     }
@@ -57,7 +52,7 @@ class RefusalFloods {
     /** The event comes before the last checkpoint is signed and before the database stops. */
     @EventListener(ContextClosedEvent.class)
     void summariseAll() {
-        timer.shutdown();
+        closing = true;
         write(counts.closeAll());
     }
 

@@ -1,13 +1,11 @@
 package org.hito.project.gate;
 
-import jakarta.annotation.PreDestroy;
-import java.time.Duration;
-import org.hito.platform.RegularWork;
 import org.hito.project.register.GatesByTwo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /** Looks at the start, when settings may be others, and every hour whether gates wait for those who decide at them. */
@@ -18,7 +16,6 @@ class GateClock {
 
     private final PassOnGates passOn;
     private final GatesByTwo byTwo;
-    private final RegularWork work = new RegularWork("gates", "Gates could not be passed on");
 
     GateClock(PassOnGates passOn, GatesByTwo byTwo) {
         this.passOn = passOn;
@@ -29,11 +26,10 @@ class GateClock {
     void start(ApplicationReadyEvent event) {
         byTwo.trouble()
                 .ifPresent(it -> LOG.warn("hito.projects.gate-decider={} is left aside: {}", byTwo.name(), it.words()));
-        work.begin(Duration.ZERO, passOn::execute);
     }
 
-    @PreDestroy
-    void stop() {
-        work.stop();
+    @Scheduled(fixedDelayString = "1h")
+    void passOnGates() {
+        passOn.execute();
     }
 }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.initiative.InitiativeWithdrawn;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.scheduling.OnTheHour;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
 import org.hito.workflow.engine.Processes;
@@ -43,6 +44,7 @@ public class LateMeasurements {
 
     /** Opens a task for each that is late and has none; a second node finds them asked. */
     @Transactional
+    @OnTheHour
     public void ask() {
         Map<UUID, Measurement> newest = measurements.newest();
         for (Indicator it : indicators.operating()) {
