@@ -126,11 +126,27 @@
       <artifactId>spring-boot-starter-actuator</artifactId>
       <exclusions>
         <exclusion>
-          <!-- only health is used: meters and observations cost a tenth of a request and of the start -->
+          <!-- its automatic meters and observations cost a tenth of a request and of the start -->
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-starter-micrometer-metrics</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
+      <exclusions>
+        <exclusion>
+          <!-- 2 MB for the protobuf format; only the text format is served -->
+          <groupId>io.prometheus</groupId>
+          <artifactId>prometheus-metrics-exposition-formats</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.prometheus</groupId>
+      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework.session</groupId>

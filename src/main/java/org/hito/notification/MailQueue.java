@@ -1,5 +1,8 @@
 package org.hito.notification;
 
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.sql.Timestamp;
 import java.time.Clock;
 import java.time.Instant;
@@ -14,8 +17,6 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.platform.Cursor;
-import org.hito.platform.Figure;
-import org.hito.platform.Figures;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
@@ -28,7 +29,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** How sending stands, for administrators; auditors may read. What is written in a mail is for its reader alone. */
 @Component
-public class MailQueue implements Figures {
+public class MailQueue implements MeterBinder {
 
     private final JdbcClient jdbc;
     private final MailTable mails;
@@ -128,21 +129,24 @@ public class MailQueue implements Figures {
     }
 
     @Override
-    public List<Figure> now() {
-        return jdbc.sql(
+    public void bindTo(MeterRegistry registry) {
+        Map<String, Object> row = jdbc.sql(
                         """
                         SELECT count(*) FILTER (WHERE state = 'WAITING') AS waiting, count(*) FILTER (WHERE state = 'REFUSED') AS refused,
                           coalesce(extract(epoch FROM now() - min(at) FILTER (WHERE state = 'WAITING')), 0) AS oldest
                         FROM notification_mail WHERE state <> 'SENT'
                         """)
-                .query((row, n) -> List.of(
-                        new Figure("hito_mails_waiting", "Mails that have not gone out.", row.getLong("waiting")),
-                        new Figure("hito_mails_waiting_seconds", "Age of the oldest of them.", row.getDouble("oldest")),
-                        new Figure(
-                                "hito_mails_refused",
-                                "Mails that the server of their reader refused for good.",
-                                row.getLong("refused"))))
-                .single();
+                .query()
+                .singleRow();
+        Gauge.builder("hito.mails.waiting", () -> (Number) row.get("waiting"))
+                .description("Mails that have not been sent yet.")
+                .register(registry);
+        Gauge.builder("hito.mails.waiting.seconds", () -> (Number) row.get("oldest"))
+                .description("Age of the oldest waiting mail.")
+                .register(registry);
+        Gauge.builder("hito.mails.refused", () -> (Number) row.get("refused"))
+                .description("Mails that the recipient's server rejected permanently.")
+                .register(registry);
     }
 
     /** Newest first. */

@@ -6,12 +6,10 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
-import org.springframework.boot.test.context.TestComponent;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /** Lets the jobs that run right after startup finish, so that they do not race with the first test of a context. */
-@TestComponent
 class AwaitStartupJobs {
 
     private final ThreadPoolTaskScheduler scheduler;

@@ -2,16 +2,15 @@ package org.hito.admin.metrics;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import jakarta.annotation.PreDestroy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Collectors;
-import org.hito.platform.Figure;
-import org.hito.platform.Figures;
 import org.hito.platform.startup.StartupRefused;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,10 +28,10 @@ class MetricsPort {
     private static final int METHOD_NOT_ALLOWED = 405;
 
     private final @Nullable Integer port;
-    private final List<Figures> modules;
+    private final List<MeterBinder> modules;
     private @Nullable HttpServer server;
 
-    MetricsPort(@Value("${hito.metrics.port:#{null}}") @Nullable Integer port, List<Figures> modules) {
+    MetricsPort(@Value("${hito.metrics.port:#{null}}") @Nullable Integer port, List<MeterBinder> modules) {
         this.port = port;
         this.modules = modules;
     }
@@ -67,40 +66,31 @@ class MetricsPort {
                 exchange.sendResponseHeaders(METHOD_NOT_ALLOWED, -1);
                 return;
             }
-            byte[] text = text().getBytes(StandardCharsets.UTF_8);
+            byte[] text = scrape().getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
             exchange.sendResponseHeaders(200, text.length);
             exchange.getResponseBody().write(text);
         }
     }
 
-    /** A module that cannot tell now, as while the database is away, leaves its figures out. */
-    private String text() {
-        return modules.stream()
-                .flatMap(it -> told(it).stream())
-                .map(MetricsPort::lines)
-                .collect(Collectors.joining());
-    }
-
-    private static List<Figure> told(Figures module) {
+    /**
+     * Binds the meters anew for each scrape. A module then needs one query for all its meters, and a value that is unknown, for
+     * example while the database is down, is absent instead of NaN.
+     */
+    private String scrape() {
+        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         try {
-            return module.now();
-        } catch (RuntimeException e) {
-            LOG.debug("No figures of {}", module, e);
-            return List.of();
+            for (MeterBinder module : modules) {
+                try {
+                    module.bindTo(registry);
+                } catch (RuntimeException e) {
+                    LOG.debug("The metrics of {} are unavailable", module, e);
+                }
+            }
+            return registry.scrape();
+        } finally {
+            registry.close();
         }
-    }
-
-    private static String lines(Figure it) {
-        String type = it.name().endsWith("_total") ? "counter" : "gauge";
-        return String.format(
-                        Locale.ROOT,
-                        "# HELP %1$s %2$s%n# TYPE %1$s %3$s%n%1$s %4$s%n",
-                        it.name(),
-                        it.meaning(),
-                        type,
-                        it.value())
-                .replace("\r", "");
     }
 
     @PreDestroy

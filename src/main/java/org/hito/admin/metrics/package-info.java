@@ -1,4 +1,4 @@
-/** Figures for Prometheus, on a port of their own that only this machine reaches. */
+/** Serves metrics to Prometheus on a separate loopback port. A module adds its own with a {@code MeterBinder} bean. */
 @NullMarked
 package org.hito.admin.metrics;
 

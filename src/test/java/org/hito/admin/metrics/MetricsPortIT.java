@@ -2,12 +2,14 @@ package org.hito.admin.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.ArrayList;
 import java.util.List;
-import org.hito.platform.Figures;
+import java.util.regex.Pattern;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -24,7 +26,7 @@ class MetricsPortIT {
     int port;
 
     @Autowired
-    List<Figures> modules;
+    List<MeterBinder> modules;
 
     @Autowired
     MetricsPort asSet;
@@ -45,6 +47,37 @@ class MetricsPortIT {
                     .containsPattern("(?m)^hito_mails_waiting \\d+\\.0$")
                     .containsPattern("(?m)^hito_pool_active \\d+\\.0$")
                     .containsPattern("(?m)^hito_checkpoint_age_seconds \\d+\\.0$");
+        } finally {
+            metrics.close();
+        }
+    }
+
+    @Test
+    void keepsTheReleasedNamesAndLeavesOutAModuleThatFails() throws Exception {
+        List<MeterBinder> withFailure = new ArrayList<>(modules);
+        withFailure.add(0, registry -> {
+            throw new IllegalStateException("The database is down");
+        });
+        MetricsPort metrics = new MetricsPort(0, withFailure);
+        metrics.open();
+        try {
+            String text = get(metrics.address(), "/metrics");
+            assertThat(Pattern.compile("(?m)^(\\w+) \\d").matcher(text).results().map(it -> it.group(1)))
+                    .containsExactlyInAnyOrder(
+                            "hito_checkpoint_age_seconds",
+                            "hito_connections",
+                            "hito_disk_free_megabytes",
+                            "hito_jobs_due",
+                            "hito_jobs_stuck",
+                            "hito_mails_refused",
+                            "hito_mails_waiting",
+                            "hito_mails_waiting_seconds",
+                            "hito_pool_active",
+                            "hito_pool_waiting",
+                            "hito_request_errors_total",
+                            "hito_request_seconds_total",
+                            "hito_requests_total",
+                            "hito_trail_alarms");
         } finally {
             metrics.close();
         }
