@@ -8,9 +8,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.hito.identity.People;
 import org.hito.identity.Role;
+import org.hito.initiative.FirmsOfCluster;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
+import org.hito.initiative.KnownFirms;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 
@@ -51,7 +53,7 @@ public class AdviserFirms {
             return Found.NOTHING;
         }
         KnownFirms known = firms.known(initiative);
-        return new Found(ids(seats, seat -> known.of(seat).isEmpty()), ids(seats, seat -> known.of(seat)
+        return new Found(ids(seats, seat -> seat.firmAmong(known).isEmpty()), ids(seats, seat -> seat.firmAmong(known)
                 .filter(firm -> seated(known, firm, seats) > 1)
                 .isPresent()));
     }
@@ -71,7 +73,7 @@ public class AdviserFirms {
     void mustSpeak(Body body, Seat seat, List<Seat> seats) {
         UUID initiative = initiative(body);
         KnownFirms known = firms.known(initiative);
-        UUID firm = known.of(seat).orElseThrow(() -> stranger(seat.institution(), initiative));
+        UUID firm = seat.firmAmong(known).orElseThrow(() -> stranger(seat.institution(), initiative));
         List<Seat> others = seats.stream()
                 .filter(other -> other.holder() != null && !other.id().equals(seat.id()))
                 .toList();
@@ -88,7 +90,7 @@ public class AdviserFirms {
         }
         KnownFirms known = firms.known(initiative);
         Set<UUID> seated =
-                seats.stream().flatMap(seat -> known.of(seat).stream()).collect(Collectors.toCollection(HashSet::new));
+                seats.stream().flatMap(seat -> seat.firmAmong(known).stream()).collect(Collectors.toCollection(HashSet::new));
         return firms.names(initiative).stream()
                 .filter(name -> known.named(name).filter(seated::add).isPresent())
                 .toList();
@@ -96,7 +98,7 @@ public class AdviserFirms {
 
     private static long seated(KnownFirms known, UUID firm, List<Seat> seats) {
         return seats.stream()
-                .filter(seat -> known.of(seat).filter(firm::equals).isPresent())
+                .filter(seat -> seat.firmAmong(known).filter(firm::equals).isPresent())
                 .count();
     }
 

@@ -1,7 +1,9 @@
 package org.hito.council.body;
 
 import java.time.LocalDate;
+import java.util.Optional;
 import java.util.UUID;
+import org.hito.initiative.KnownFirms;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,11 @@ public record Seat(
             UUID body, int ordinal, Position position, String institution, Sector sector, @Nullable UUID firm) {
         return new Seat(
                 UUID.randomUUID(), body, ordinal, position, institution, sector, null, null, null, null, null, firm);
+    }
+
+    /** The firm that this seat was made for, whatever it is called today. */
+    public Optional<UUID> firmAmong(KnownFirms known) {
+        return known.find(firm, institution);
     }
 
     public boolean heldBy(UUID person) {

@@ -4,8 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.rule.CouncilRule;
+import org.hito.initiative.FirmsOfCluster;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
+import org.hito.initiative.KnownFirms;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +65,7 @@ public class SeatAdvisers {
         for (Adviser adviser : advisers) {
             Optional<UUID> firm = known.named(adviser.firm());
             Optional<Seat> there = before.stream()
-                    .filter(it -> firm.isPresent() && firm.equals(known.of(it)))
+                    .filter(it -> firm.isPresent() && firm.equals(it.firmAmong(known)))
                     .findFirst();
             if (there.filter(it -> it.holder() != null).isPresent()) {
                 throw new StateMoved("problem.firm-has-adviser", adviser.firm());

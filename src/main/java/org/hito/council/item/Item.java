@@ -3,8 +3,8 @@ package org.hito.council.item;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.body.KnownFirms;
 import org.hito.council.rule.Choice;
+import org.hito.initiative.KnownFirms;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 

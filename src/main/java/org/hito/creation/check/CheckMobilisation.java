@@ -3,6 +3,7 @@ package org.hito.creation.check;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.council.rule.Reason;
 import org.hito.initiative.Phase;
 import org.hito.organisation.register.ActorKindsPolicy;
 import org.hito.organisation.register.ActorRegister;
@@ -37,8 +38,9 @@ public class CheckMobilisation {
     public boolean execute(UUID initiative, int round, String processDefinitionId) {
         var kinds = ActorKindsPolicy.check(
                 register.of(initiative).stream().map(RegisteredActor::actor).toList());
+        List<Reason> missing = kinds.reasons().stream().map(Reason::of).toList();
         PhaseCheck actorKinds = new PhaseCheck(
-                PhaseCheck.Kind.ACTOR_KINDS, kinds.met(), kinds.reasons(), kinds.reasons(), "actor-kinds", List.of());
+                PhaseCheck.Kind.ACTOR_KINDS, kinds.met(), missing, missing, "actor-kinds", List.of());
         checks.keep(initiative, Phase.MOBILISATION, round, actorKinds, Map.of("missing", kinds.missing()));
 
         JsonNode assessment = entries.newest(initiative, "assess-environment")

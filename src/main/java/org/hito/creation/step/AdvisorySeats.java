@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
-import org.hito.council.body.FirmsOfCluster;
-import org.hito.council.body.KnownFirms;
 import org.hito.form.FieldError;
+import org.hito.initiative.FirmsOfCluster;
+import org.hito.initiative.KnownFirms;
 import org.springframework.stereotype.Component;
 
 /** Nine advisers are nine people of nine different firms of this cluster (Q31), or of firms still to be invited. */

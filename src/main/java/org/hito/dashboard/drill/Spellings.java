@@ -2,8 +2,8 @@ package org.hito.dashboard.drill;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.council.body.KnownFirms;
 import org.hito.council.body.Seat;
+import org.hito.initiative.KnownFirms;
 import org.hito.organisation.register.ClusterActor;
 import org.jspecify.annotations.Nullable;
 

@@ -13,14 +13,14 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.FirmPost;
-import org.hito.council.body.FirmsOfCluster;
-import org.hito.council.body.KnownFirms;
 import org.hito.council.body.Seat;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
+import org.hito.initiative.FirmsOfCluster;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
+import org.hito.initiative.KnownFirms;
 import org.hito.initiative.Team;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -114,12 +114,12 @@ public class AdvisersDraft {
         }
         seats.stream()
                 .filter(it -> it.holder() == null)
-                .flatMap(it -> known.of(it).stream())
+                .flatMap(it -> it.firmAmong(known).stream())
                 .filter(firmsLeft::remove)
                 .forEach(firm -> places.add(0, new Place("", "", firm, null, FirmPost.PRESIDENT)));
         int left = ADVISERS
                 - (int) seats.stream()
-                        .filter(it -> it.holder() != null || known.of(it).isEmpty())
+                        .filter(it -> it.holder() != null || it.firmAmong(known).isEmpty())
                         .count();
         while (places.size() < left) {
             places.add(new Place("", "", null, null, FirmPost.PRESIDENT));
@@ -134,7 +134,7 @@ public class AdvisersDraft {
     private Map<UUID, String> free(UUID id, KnownFirms known, List<Seat> seats) {
         Set<UUID> held = seats.stream()
                 .filter(it -> it.holder() != null)
-                .flatMap(it -> known.of(it).stream())
+                .flatMap(it -> it.firmAmong(known).stream())
                 .collect(Collectors.toSet());
         Map<UUID, String> free = new LinkedHashMap<>();
         firms.names(id).forEach(name -> known.named(name)

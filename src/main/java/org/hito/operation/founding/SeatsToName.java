@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.hito.council.body.FirmsOfCluster;
+import org.hito.initiative.FirmsOfCluster;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 

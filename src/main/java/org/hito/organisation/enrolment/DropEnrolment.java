@@ -4,11 +4,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.council.item.ItemKind;
-import org.hito.council.round.RoundClosed;
-import org.hito.council.rule.Outcome;
-import org.hito.initiative.InitiativeStatus;
-import org.hito.initiative.InitiativeWithdrawn;
+import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.StateMoved;
@@ -61,21 +57,8 @@ public class DropEnrolment {
 
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
-    public void on(InitiativeWithdrawn event) {
+    public void on(InitiativeClosed event) {
         dropAll(event.initiative());
-    }
-
-    /** A rejected milestone closes the initiative, unless it operates already. */
-    @EventListener
-    @Transactional(propagation = Propagation.MANDATORY)
-    public void on(RoundClosed event) {
-        UUID initiative = event.initiative();
-        if (initiative != null
-                && event.kind() == ItemKind.MILESTONE
-                && event.outcome() == Outcome.REJECTED
-                && initiatives.status(initiative) != InitiativeStatus.OPERATING) {
-            dropAll(initiative);
-        }
     }
 
     /** The firm turned out to be another one that takes part or is proposed already. */

@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.hito.council.rule.Reason;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.Organisation;
 import org.hito.platform.SearchWords;
@@ -42,7 +41,7 @@ public final class Eligibility {
         return evaluation.rows().stream().map(row -> row.text("reason")).toList();
     }
 
-    public static Reason reason(String code) {
-        return new Reason("reason." + DECISION + "." + code, List.of());
+    public static String messageKey(String code) {
+        return "reason." + DECISION + "." + code;
     }
 }

@@ -21,7 +21,7 @@ public class NotAdmitted extends ProblemException {
     private static MessageSourceResolvable said(List<String> reasons) {
         return reasons.stream()
                 .<MessageSourceResolvable>map(it -> new DefaultMessageSourceResolvable(
-                        Eligibility.reason(it).key()))
+                        Eligibility.messageKey(it)))
                 .reduce((one, next) ->
                         new DefaultMessageSourceResolvable(new String[] {"reason.and"}, new Object[] {one, next}))
                 .orElseGet(() -> new DefaultMessageSourceResolvable(new String[0], ""));

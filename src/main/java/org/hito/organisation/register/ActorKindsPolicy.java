@@ -5,16 +5,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hito.council.rule.Reason;
 
 /** An initiative brings firms, public bodies, academia and support institutions together (Q2). Nothing stops without. */
 public final class ActorKindsPolicy {
 
     /**
      * @param missing groups that nobody in the register belongs to
-     * @param reasons a sentence for each
+     * @param reasons a message key for each missing group
      */
-    public record Verdict(List<KindGroup> missing, List<Reason> reasons) {
+    public record Verdict(List<KindGroup> missing, List<String> reasons) {
         public boolean met() {
             return missing.isEmpty();
         }
@@ -34,7 +33,7 @@ public final class ActorKindsPolicy {
         return new Verdict(
                 missing,
                 missing.stream()
-                        .map(group -> new Reason("actor.kinds.missing." + group, List.of()))
+                        .map(group -> "actor.kinds.missing." + group)
                         .toList());
     }
 }

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.council.body.FirmsOfCluster;
-import org.hito.council.body.KnownFirms;
+import org.hito.initiative.FirmsOfCluster;
+import org.hito.initiative.KnownFirms;
 import org.springframework.stereotype.Component;
 
 /** Firms of a cluster are those that the initiative has in its register. */

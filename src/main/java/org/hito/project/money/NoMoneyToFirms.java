@@ -2,8 +2,8 @@ package org.hito.project.money;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.hito.council.body.FirmsOfCluster;
 import org.hito.form.FieldError;
+import org.hito.initiative.FirmsOfCluster;
 import org.hito.organisation.register.ActorKind;
 import org.hito.project.money.RecordSpendingForm.Destination;
 import org.hito.project.register.Project;

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.council.body.FirmsOfCluster;
-import org.hito.council.body.KnownFirms;
 import org.hito.form.FieldError;
+import org.hito.initiative.FirmsOfCluster;
+import org.hito.initiative.KnownFirms;
 import org.junit.jupiter.api.Test;
 
 /** Nine advisers are nine people of nine different firms of this cluster (Q31). */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.rule.Reason;
 import org.junit.jupiter.api.Test;
 
 /** Firms, public bodies, academia and support institutions belong to an initiative (Q2). */
@@ -24,7 +23,6 @@ class ActorKindsPolicyTest {
         assertThat(verdict.met()).isFalse();
         assertThat(verdict.missing()).containsExactly(KindGroup.PUBLIC, KindGroup.ACADEMIA, KindGroup.SUPPORT);
         assertThat(verdict.reasons())
-                .extracting(Reason::key)
                 .containsExactly(
                         "actor.kinds.missing.PUBLIC", "actor.kinds.missing.ACADEMIA", "actor.kinds.missing.SUPPORT");
     }

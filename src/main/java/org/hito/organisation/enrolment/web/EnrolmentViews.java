@@ -63,7 +63,7 @@ public class EnrolmentViews {
                 it.status(),
                 it.reasons().stream()
                         .map(code -> new EnrolmentView.ReasonView(
-                                code, Eligibility.reason(code).in(texts, locale)))
+                                code, texts.getMessage(Eligibility.messageKey(code), new Object[0], locale)))
                         .toList(),
                 it.decisionTable(),
                 named(it.primaryInitiative()),

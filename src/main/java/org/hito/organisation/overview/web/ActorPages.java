@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.council.rule.Reason;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
@@ -130,8 +129,7 @@ class ActorPages {
                 "groups", groups.stream().filter(it -> !it.actors().isEmpty()).toList());
         model.addAttribute("required", KindGroup.REQUIRED);
         model.addAttribute("missing", verdict.missing());
-        model.addAttribute(
-                "reasons", verdict.reasons().stream().map(Reason::key).toList());
+        model.addAttribute("reasons", verdict.reasons());
         return "actor/actors";
     }
 

@@ -1,4 +1,4 @@
-package org.hito.council.body;
+package org.hito.initiative;
 
 import java.util.List;
 import java.util.UUID;

@@ -1,4 +1,4 @@
-package org.hito.council.body;
+package org.hito.initiative;
 
 import java.util.Map;
 import java.util.Optional;
@@ -24,12 +24,8 @@ public record KnownFirms(Map<String, UUID> byName, Map<UUID, UUID> byId) {
         return named(name).map(UUID::toString).orElseGet(() -> FirmsOfCluster.plain(name));
     }
 
-    /** The firm that a seat was made for, whatever it is called today. */
-    public Optional<UUID> of(Seat seat) {
-        return Optional.ofNullable(byId(seat.firm())).or(() -> named(seat.institution()));
-    }
-
-    private @Nullable UUID byId(@Nullable UUID id) {
-        return id == null ? null : byId.get(id);
+    /** The firm with this id, whatever it is called today, or else the firm with this name. */
+    public Optional<UUID> find(@Nullable UUID id, String name) {
+        return Optional.ofNullable(id).map(byId::get).or(() -> named(name));
     }
 }
