@@ -3,6 +3,7 @@ package org.hito.organisation.merge;
 import java.util.List;
 import java.util.UUID;
 import org.hito.organisation.register.Organisations;
+import org.hito.organisation.register.ServiceHistory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -16,10 +17,12 @@ public class Duplicates {
 
     private final JdbcClient jdbc;
     private final Organisations organisations;
+    private final ServiceHistory services;
 
-    Duplicates(JdbcClient jdbc, Organisations organisations) {
+    Duplicates(JdbcClient jdbc, Organisations organisations, ServiceHistory services) {
         this.jdbc = jdbc;
         this.organisations = organisations;
+        this.services = services;
     }
 
     /**
@@ -82,7 +85,7 @@ public class Duplicates {
                           SELECT id, name, (tax_id IS NOT NULL)::int AS known,
                             (SELECT count(*) FROM actor a WHERE a.organisation = o.id)
                             + (SELECT count(*) FROM contribution c WHERE c.organisation = o.id)
-                            + (SELECT count(*) FROM service_delivery d WHERE d.organisation = o.id)
+                            + (SELECT count(*) FROM (%s) d WHERE d.organisation = o.id)
                             + (SELECT count(*) FROM enrolment e WHERE e.organisation = o.id) AS records
                           FROM organisation o WHERE id IN (SELECT one FROM likest UNION SELECT other FROM likest)
                         )
@@ -92,7 +95,8 @@ public class Duplicates {
                         FROM (SELECT l.*, a.name AS one_name, b.name AS other_name, (b.known, b.records) > (a.known, a.records) AS swap
                           FROM likest l JOIN weighed a ON a.id = l.one JOIN weighed b ON b.id = l.other) AS ordered
                         ORDER BY likeness DESC, one_name COLLATE "es-x-icu", one, other
-                        """)
+                        """
+                                .formatted(services.deliveriesQuery()))
                 .param("pairs", PAIRS)
                 .query(Pair.class)
                 .list();

@@ -1,6 +1,7 @@
 package org.hito.organisation.merge;
 
 import java.util.UUID;
+import org.hito.organisation.register.ServiceHistory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -9,9 +10,11 @@ import org.springframework.stereotype.Component;
 class KeptActors {
 
     private final JdbcClient jdbc;
+    private final ServiceHistory services;
 
-    KeptActors(JdbcClient jdbc) {
+    KeptActors(JdbcClient jdbc, ServiceHistory services) {
         this.jdbc = jdbc;
+        this.services = services;
     }
 
     /** A commitment, money, a service that it was given or is to be given, or somebody who proposed it. */
@@ -21,12 +24,11 @@ class KeptActors {
                         SELECT EXISTS (SELECT 1 FROM actor_commitment c JOIN actor a ON a.id = c.actor
                             WHERE a.initiative = :initiative AND a.organisation = :organisation AND NOT c.dropped)
                           OR EXISTS (SELECT 1 FROM contribution WHERE initiative = :initiative AND organisation = :organisation)
-                          OR EXISTS (SELECT 1 FROM service_delivery d JOIN cluster_service s ON s.id = d.service
-                            WHERE s.initiative = :initiative AND d.organisation = :organisation)
-                          OR EXISTS (SELECT 1 FROM service_override v JOIN cluster_service s ON s.id = v.service
-                            WHERE s.initiative = :initiative AND v.organisation = :organisation)
+                          OR EXISTS (SELECT 1 FROM (%s) d WHERE initiative = :initiative AND organisation = :organisation)
+                          OR EXISTS (SELECT 1 FROM (%s) r WHERE initiative = :initiative AND organisation = :organisation)
                           OR EXISTS (SELECT 1 FROM enrolment WHERE initiative = :initiative AND organisation = :organisation AND proposed)
-                        """)
+                        """
+                                .formatted(services.deliveriesQuery(), services.requestsQuery()))
                 .param("initiative", initiative)
                 .param("organisation", organisation)
                 .query(Boolean.class)

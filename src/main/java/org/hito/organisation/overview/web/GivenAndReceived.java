@@ -5,8 +5,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.firms.service.ServiceDelivery;
-import org.hito.firms.service.Services;
 import org.hito.initiative.Initiative;
 import org.hito.organisation.funding.Contribution;
 import org.hito.organisation.funding.ContributionList;
@@ -18,6 +16,7 @@ import org.hito.organisation.register.AboutOrganisation.Section;
 import org.hito.organisation.register.AboutOrganisation.Topic;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.organisation.register.Commitment;
+import org.hito.organisation.register.ServiceHistory;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.web.Amounts;
@@ -38,7 +37,7 @@ class GivenAndReceived {
     private final ContributionList contributions;
     private final ProjectsFunded projects;
     private final ContributionWords words;
-    private final Services services;
+    private final ServiceHistory services;
     private final Amounts amounts;
     private final Moments moments;
     private final MessageSource messages;
@@ -48,7 +47,7 @@ class GivenAndReceived {
             ContributionList contributions,
             ProjectsFunded projects,
             ContributionWords words,
-            Services services,
+            ServiceHistory services,
             Amounts amounts,
             Moments moments,
             MessageSource messages) {
@@ -77,18 +76,18 @@ class GivenAndReceived {
                 new ContributionList.Filter(null, null, organisation, null, null), after, PageLimit.DEFAULT);
     }
 
-    PageOf<ServiceDelivery> got(UUID organisation, @Nullable String after) {
-        return services.deliveries(new Services.Given(null, null, organisation, null), after, PageLimit.DEFAULT);
+    PageOf<Line> got(UUID organisation, @Nullable String after) {
+        return services.deliveries(organisation, after);
     }
 
     /** The same for the page of the organisation. */
-    List<Section> sections(PageOf<Contribution> gave, PageOf<ServiceDelivery> got) {
+    List<Section> sections(PageOf<Contribution> gave, PageOf<Line> got) {
         return Stream.of(
                         section(
                                 Topic.GOT,
                                 "delivery.received",
                                 counted("delivery.got.number", got),
-                                got.items().stream().map(this::line).toList()),
+                                got.items()),
                         section(
                                 Topic.GAVE,
                                 "delivery.given",
@@ -107,15 +106,6 @@ class GivenAndReceived {
     private Figure counted(String words, PageOf<?> page) {
         int number = page.items().size();
         return new Figure(page.next() == null ? String.valueOf(number) : number + "+", text(words, number));
-    }
-
-    private Line line(ServiceDelivery it) {
-        return new Line(
-                it.serviceName(),
-                it.initiativeName() + " · " + moments.day(it.day()),
-                null,
-                "/services/" + it.service(),
-                it.day());
     }
 
     private List<Line> lines(List<Contribution> gave) {

@@ -1,0 +1,49 @@
+package org.hito.firms.service;
+
+import java.util.UUID;
+import org.hito.organisation.register.AboutOrganisation.Line;
+import org.hito.organisation.register.ServiceHistory;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.hito.platform.web.Moments;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Gives the organisation module the services that firms have received. */
+@Component
+class ServiceHistoryAdapter implements ServiceHistory {
+
+    private final Services services;
+    private final Moments moments;
+
+    ServiceHistoryAdapter(Services services, Moments moments) {
+        this.services = services;
+        this.moments = moments;
+    }
+
+    @Override
+    public PageOf<Line> deliveries(UUID organisation, @Nullable String after) {
+        PageOf<ServiceDelivery> page =
+                services.deliveries(new Services.Given(null, null, organisation, null), after, PageLimit.DEFAULT);
+        return new PageOf<>(page.items().stream().map(this::line).toList(), page.next());
+    }
+
+    @Override
+    public String deliveriesQuery() {
+        return "SELECT d.organisation, s.initiative FROM service_delivery d LEFT JOIN cluster_service s ON s.id = d.service";
+    }
+
+    @Override
+    public String requestsQuery() {
+        return "SELECT v.organisation, s.initiative FROM service_override v JOIN cluster_service s ON s.id = v.service";
+    }
+
+    private Line line(ServiceDelivery it) {
+        return new Line(
+                it.serviceName(),
+                it.initiativeName() + " · " + moments.day(it.day()),
+                null,
+                "/services/" + it.service(),
+                it.day());
+    }
+}
