@@ -2,10 +2,7 @@ package org.hito.firms.abroad;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
-import org.hito.project.register.ProjectFilter;
-import org.hito.project.register.ProjectList;
+import org.hito.initiative.InitiativeProjects;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
@@ -13,9 +10,9 @@ import org.springframework.stereotype.Component;
 @Order(2)
 class ProjectsThatHelped implements WhatHelped {
 
-    private final ProjectList projects;
+    private final InitiativeProjects projects;
 
-    ProjectsThatHelped(ProjectList projects) {
+    ProjectsThatHelped(InitiativeProjects projects) {
         this.projects = projects;
     }
 
@@ -26,7 +23,7 @@ class ProjectsThatHelped implements WhatHelped {
 
     @Override
     public List<Thing> of(UUID initiative) {
-        return PageOf.all(after -> projects.page(new ProjectFilter(initiative, null, null, null), after, PageLimit.MAX))
+        return projects.all(initiative).stream()
                 .map(it -> new Thing(it.id(), it.name()))
                 .toList();
     }

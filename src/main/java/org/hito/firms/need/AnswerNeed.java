@@ -9,15 +9,13 @@ import java.util.UUID;
 import org.hito.firms.service.ClusterService;
 import org.hito.firms.service.Services;
 import org.hito.form.FormOption;
+import org.hito.initiative.InitiativeProjects;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.project.register.ProjectFilter;
-import org.hito.project.register.ProjectList;
-import org.hito.project.register.ProjectStatus;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.StartForms;
 import org.hito.workflow.task.TaskForms;
@@ -42,7 +40,7 @@ public class AnswerNeed extends StartForms.About<Need> {
     private final NeedTable table;
     private final Needs needs;
     private final Services services;
-    private final ProjectList projects;
+    private final InitiativeProjects projects;
     private final EncountersAhead encounters;
     private final TeamAccess team;
     private final NeedTrail trail;
@@ -58,7 +56,7 @@ public class AnswerNeed extends StartForms.About<Need> {
             NeedTable table,
             Needs needs,
             Services services,
-            ProjectList projects,
+            InitiativeProjects projects,
             EncountersAhead encounters,
             TeamAccess team,
             NeedTrail trail,
@@ -130,8 +128,7 @@ public class AnswerNeed extends StartForms.About<Need> {
     }
 
     private List<FormOption> projects(UUID initiative) {
-        return PageOf.all(after -> projects.page(
-                        new ProjectFilter(initiative, null, ProjectStatus.ACTIVE, null), after, PageLimit.MAX))
+        return projects.active(initiative).stream()
                 .map(it -> new FormOption(it.id().toString(), it.name()))
                 .toList();
     }

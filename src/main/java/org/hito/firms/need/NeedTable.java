@@ -4,6 +4,7 @@ import java.sql.Timestamp;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.initiative.InitiativeProjects;
 import org.hito.platform.Cursor;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
@@ -29,22 +30,24 @@ class NeedTable {
               LEFT JOIN LATERAL (SELECT id, name FROM organisation WHERE id = n.organisation OFFSET 0) o ON true
               LEFT JOIN LATERAL (SELECT * FROM business_answer WHERE need = n.id ORDER BY at DESC, id LIMIT 1) a ON true
               LEFT JOIN LATERAL (SELECT name FROM cluster_service WHERE id = a.service OFFSET 0) s ON true
-              LEFT JOIN LATERAL (SELECT name FROM project WHERE id = a.project OFFSET 0) p ON true
+              LEFT JOIN LATERAL (SELECT name FROM (%s) named WHERE id = a.project OFFSET 0) p ON true
               LEFT JOIN LATERAL (SELECT name FROM encounter WHERE id = a.encounter OFFSET 0) e ON true
               LEFT JOIN business_outcome t ON t.answer = a.id
             ) n
             """;
 
     private final JdbcClient jdbc;
+    private final String select;
 
-    NeedTable(JdbcClient jdbc) {
+    NeedTable(JdbcClient jdbc, InitiativeProjects projects) {
         this.jdbc = jdbc;
+        this.select = SELECT.formatted(projects.namesQuery());
     }
 
     /** Newest first, a page and one row more. */
     List<Need> page(UUID initiative, NeedFilter filter, @Nullable Cursor after, int rows) {
         return jdbc.sql(
-                        SELECT
+                        select
                                 + """
                         WHERE initiative = :initiative
                           AND (:standing::text IS NULL OR standing = :standing::text)
@@ -66,7 +69,7 @@ class NeedTable {
 
     /** All of an initiative. */
     List<Need> of(UUID initiative) {
-        return jdbc.sql(SELECT + " WHERE initiative = ? ORDER BY at DESC, id DESC")
+        return jdbc.sql(select + " WHERE initiative = ? ORDER BY at DESC, id DESC")
                 .param(initiative)
                 .query(ROW)
                 .list();
@@ -74,7 +77,7 @@ class NeedTable {
 
     /** All of a firm, in whatever initiative. */
     List<Need> ofFirm(UUID organisation) {
-        return jdbc.sql(SELECT + " WHERE organisation = ? ORDER BY at DESC, id DESC")
+        return jdbc.sql(select + " WHERE organisation = ? ORDER BY at DESC, id DESC")
                 .param(organisation)
                 .query(ROW)
                 .list();
@@ -82,14 +85,14 @@ class NeedTable {
 
     /** The need to which an answer was given. */
     Optional<Need> answeredBy(UUID answer) {
-        return jdbc.sql(SELECT + " WHERE answer_id = ?")
+        return jdbc.sql(select + " WHERE answer_id = ?")
                 .param(answer)
                 .query(ROW)
                 .optional();
     }
 
     Optional<Need> find(UUID id) {
-        return jdbc.sql(SELECT + " WHERE id = ?").param(id).query(ROW).optional();
+        return jdbc.sql(select + " WHERE id = ?").param(id).query(ROW).optional();
     }
 
     /** Answers to one need come one after another. */
@@ -123,7 +126,7 @@ class NeedTable {
 
     /** Those that a form of the phases named. */
     List<Need> named(UUID initiative, String form) {
-        return jdbc.sql(SELECT + " WHERE initiative = ? AND form = ? ORDER BY id")
+        return jdbc.sql(select + " WHERE initiative = ? AND form = ? ORDER BY id")
                 .params(initiative, form)
                 .query(ROW)
                 .list();

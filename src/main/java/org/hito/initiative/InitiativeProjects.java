@@ -1,0 +1,22 @@
+package org.hito.initiative;
+
+import java.util.List;
+import java.util.UUID;
+
+/** What other modules may know about the projects of an initiative. The project module implements it. */
+public interface InitiativeProjects {
+
+    record ProjectName(UUID id, String name) {}
+
+    /** All projects that the current user may see, newest first. */
+    List<ProjectName> all(UUID initiative);
+
+    /** The active projects that the current user may see, newest first. */
+    List<ProjectName> active(UUID initiative);
+
+    /** The names of the partners of all running projects. */
+    List<String> partners(UUID initiative);
+
+    /** SQL that selects {@code id} and {@code name} of every project, to embed in another statement. */
+    String namesQuery();
+}
