@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.initiative.NeedsReported;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -36,6 +38,18 @@ public class PhaseNeeds {
         this.register = register;
         this.trail = trail;
         this.calendar = calendar;
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(NeedsReported event) {
+        tell(
+                event.initiative(),
+                event.form(),
+                event.needs().stream()
+                        .map(it -> new Named(
+                                it.what(), it.reportedBy(), it.area() == null ? null : NeedArea.valueOf(it.area())))
+                        .toList());
     }
 
     /** The needs of a form as they stand now; those that it no longer names go, unless they were answered. */

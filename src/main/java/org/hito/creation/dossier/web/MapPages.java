@@ -1,8 +1,9 @@
 package org.hito.creation.dossier.web;
 
+import java.util.List;
 import org.hito.creation.dossier.MapReading;
 import org.hito.creation.dossier.VisibleDossiers;
-import org.hito.firms.anchor.AnchorFirms;
+import org.hito.initiative.ClusterMapLink;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.Constants;
@@ -19,12 +20,12 @@ import org.springframework.web.bind.annotation.RequestParam;
 class MapPages {
 
     private final VisibleDossiers dossiers;
-    private final AnchorFirms anchors;
+    private final List<ClusterMapLink> links;
     private final InitiativeFrames frames;
 
-    MapPages(VisibleDossiers dossiers, AnchorFirms anchors, InitiativeFrames frames) {
+    MapPages(VisibleDossiers dossiers, List<ClusterMapLink> links, InitiativeFrames frames) {
         this.dossiers = dossiers;
-        this.anchors = anchors;
+        this.links = links;
         this.frames = frames;
     }
 
@@ -40,7 +41,9 @@ class MapPages {
         MapReading.View wanted = Constants.ifNamed(MapReading.View.values(), view);
         MapReading.View shown = wanted == null ? MapReading.View.AS_IS : wanted;
         model.addAttribute("view", shown);
-        model.addAttribute("pulls", anchors.sees(initiative.id()));
+        model.addAttribute(
+                "links",
+                links.stream().flatMap(it -> it.of(initiative.id()).stream()).toList());
         model.addAttribute("reading", dossiers.map(initiative, shown, component).orElse(null));
         return "creation/map";
     }

@@ -3,39 +3,36 @@ package org.hito.creation.step.process;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.firms.need.NeedArea;
-import org.hito.firms.need.PhaseNeeds;
-import org.hito.firms.need.PhaseNeeds.Named;
+import org.hito.initiative.NeedsReported;
+import org.hito.initiative.NeedsReported.Need;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 
-/** What firms need, as forms of the phases ask for it. */
+/** Publishes the needs of firms that the phase forms list. */
 @Component
 class NeedsOfForms {
 
-    static final String COMMITMENTS = "record-commitments";
-    static final String BENEFICIARIES = "link-beneficiaries";
+    private final ApplicationEventPublisher events;
 
-    private final PhaseNeeds needs;
-
-    NeedsOfForms(PhaseNeeds needs) {
-        this.needs = needs;
+    NeedsOfForms(ApplicationEventPublisher events) {
+        this.events = events;
     }
 
     void of(UUID initiative, RecordCommitmentsForm form) {
-        needs.tell(
+        events.publishEvent(new NeedsReported(
                 initiative,
-                COMMITMENTS,
+                NeedsReported.COMMITMENTS_FORM,
                 Objects.requireNonNullElse(form.bottlenecks(), List.<RecordCommitmentsForm.Bottleneck>of()).stream()
-                        .map(it -> new Named(it.bottleneck(), it.reportedBy(), NeedArea.valueOf(it.area())))
-                        .toList());
+                        .map(it -> new Need(it.bottleneck(), it.reportedBy(), it.area()))
+                        .toList()));
     }
 
     void of(UUID initiative, LinkBeneficiariesForm form) {
-        needs.tell(
+        events.publishEvent(new NeedsReported(
                 initiative,
-                BENEFICIARIES,
+                NeedsReported.BENEFICIARIES_FORM,
                 form.beneficiaries().stream()
-                        .map(it -> new Named(it.need(), it.name(), null))
-                        .toList());
+                        .map(it -> new Need(it.need(), it.name(), null))
+                        .toList()));
     }
 }

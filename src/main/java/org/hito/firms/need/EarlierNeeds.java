@@ -1,10 +1,9 @@
-package org.hito.creation.step.process;
+package org.hito.firms.need;
 
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import org.hito.firms.need.NeedArea;
-import org.hito.firms.need.PhaseNeeds;
+import org.hito.initiative.NeedsReported;
 import org.hito.platform.Actor;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
@@ -74,7 +73,7 @@ class EarlierNeeds {
 
     /** Forms of earlier days may lack what today's ask for. */
     private void take(Waiting it, FormEntry entry) {
-        boolean commitments = it.form().equals(NeedsOfForms.COMMITMENTS);
+        boolean commitments = it.form().equals(NeedsReported.COMMITMENTS_FORM);
         List<PhaseNeeds.Named> told = entry.data()
                 .path(commitments ? "bottlenecks" : "beneficiaries")
                 .valueStream()

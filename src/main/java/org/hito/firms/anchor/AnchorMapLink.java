@@ -1,0 +1,24 @@
+package org.hito.firms.anchor;
+
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.initiative.ClusterMapLink;
+import org.springframework.stereotype.Component;
+
+/** Links the cluster map to the anchor firms. */
+@Component
+class AnchorMapLink implements ClusterMapLink {
+
+    private final AnchorFirms anchors;
+
+    AnchorMapLink(AnchorFirms anchors) {
+        this.anchors = anchors;
+    }
+
+    @Override
+    public Optional<Link> of(UUID initiative) {
+        return anchors.sees(initiative)
+                ? Optional.of(new Link("anchor.map.firms", "/initiatives/" + initiative + "/anchors"))
+                : Optional.empty();
+    }
+}
