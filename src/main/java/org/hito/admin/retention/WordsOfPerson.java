@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.admin.retention.ErasablePeople.Known;
 import org.hito.admin.retention.Erasure.Shared;
@@ -24,9 +25,18 @@ class WordsOfPerson {
     private final JdbcClient jdbc;
     private final Clock clock;
 
-    WordsOfPerson(JdbcClient jdbc, Clock clock) {
+    /** SQL for the names and addresses of everybody but the ids in {@code :own}. */
+    private final String others;
+
+    WordsOfPerson(JdbcClient jdbc, Clock clock, List<Namesakes> namesakes) {
         this.jdbc = jdbc;
         this.clock = clock;
+        this.others = namesakes.stream()
+                .map(it -> " UNION ALL (" + it.query() + ")")
+                .collect(Collectors.joining(
+                        "",
+                        "(SELECT id, display_name AS name, email AS mail, NULL::text AS phone FROM person",
+                        ") known WHERE id <> ALL (:own)"));
     }
 
     /**
@@ -44,9 +54,9 @@ class WordsOfPerson {
         List<String> going = new ArrayList<>();
         List<Shared> shared = new ArrayList<>();
         if (known.name() != null && !known.name().isBlank() && acts.count == 0) {
-            List<String> others = namesOfOthers(known.own());
+            List<String> names = namesOfOthers(known.own());
             Stream.concat(Stream.of(new Form(known.name(), false)), FormsOfName.of(known.name()).stream())
-                    .forEach(it -> sort(it.words(), why(it, others), going, shared));
+                    .forEach(it -> sort(it.words(), why(it, names), going, shared));
         }
         known.reached().stream()
                 .filter(it -> !it.isBlank())
@@ -80,25 +90,15 @@ class WordsOfPerson {
     }
 
     private List<String> namesOfOthers(List<UUID> own) {
-        return jdbc.sql(
-                        """
-                        SELECT display_name FROM person WHERE id <> ALL (:own)
-                        UNION SELECT name FROM organisation
-                        UNION SELECT coalesce(audit_readable(data) ->> 'name', '') FROM actor_contact_value WHERE contact <> ALL (:own)
-                        """)
+        return jdbc.sql("SELECT DISTINCT coalesce(name, '') FROM " + others)
                 .param("own", own.toArray(UUID[]::new))
                 .query(String.class)
                 .list();
     }
 
     private boolean isOfOthers(String word, List<UUID> own) {
-        return jdbc.sql(
-                        """
-                        SELECT EXISTS (SELECT 1 FROM person WHERE id <> ALL (:own) AND lower(:word) IN (lower(display_name), lower(email)))
-                          OR EXISTS (SELECT 1 FROM organisation WHERE lower(name) = lower(:word))
-                          OR EXISTS (SELECT 1 FROM actor_contact_value v WHERE contact <> ALL (:own)
-                            AND lower(:word) IN (lower(audit_readable(data) ->> 'name'), lower(audit_readable(data) ->> 'mail'), audit_readable(data) ->> 'phone'))
-                        """)
+        return jdbc.sql("SELECT EXISTS (SELECT 1 FROM " + others
+                        + " AND lower(:word) IN (lower(name), lower(mail), phone))")
                 .param("own", own.toArray(UUID[]::new))
                 .param("word", word.strip())
                 .query(Boolean.class)
