@@ -2,10 +2,10 @@ package org.hito.notification;
 
 import java.time.Clock;
 import java.time.Instant;
-import org.hito.admin.retention.CaseHolds;
-import org.hito.admin.retention.Departures;
-import org.hito.admin.retention.MailsKept;
-import org.hito.admin.retention.StoredKind;
+import org.hito.identity.erasure.CaseHolds;
+import org.hito.identity.erasure.Departures;
+import org.hito.identity.erasure.MailsKept;
+import org.hito.identity.erasure.StoredKind;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 

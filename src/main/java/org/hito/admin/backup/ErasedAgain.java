@@ -1,7 +1,7 @@
 package org.hito.admin.backup;
 
-import org.hito.admin.retention.StandingErasures;
 import org.hito.audit.Restorations;
+import org.hito.identity.erasure.StandingErasures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;

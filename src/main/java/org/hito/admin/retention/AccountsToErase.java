@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.identity.ForgetPerson;
+import org.hito.identity.erasure.ErasablePeople;
+import org.hito.identity.erasure.KeptFor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

@@ -5,7 +5,8 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
-import org.hito.admin.retention.ErasablePeople.Due;
+import org.hito.identity.erasure.ErasablePeople.Due;
+import org.hito.identity.erasure.KeptFor;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

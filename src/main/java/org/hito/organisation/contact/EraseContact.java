@@ -1,13 +1,13 @@
 package org.hito.organisation.contact;
 
 import java.util.UUID;
-import org.hito.admin.retention.Erasure;
-import org.hito.admin.retention.Ground;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
 import org.hito.identity.Role;
+import org.hito.identity.erasure.Erasure;
+import org.hito.identity.erasure.Ground;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;

@@ -1,6 +1,6 @@
 package org.hito.organisation.contact;
 
-import org.hito.admin.retention.Namesakes;
+import org.hito.identity.erasure.Namesakes;
 import org.springframework.stereotype.Component;
 
 /** Protects the names of organisations and their contacts when somebody with the same name is erased. */

@@ -27,6 +27,7 @@ import org.hito.council.session.SessionClient;
 import org.hito.creation.phase.CreationScene;
 import org.hito.identity.PeopleRegister;
 import org.hito.identity.PeopleRegister.NewPerson;
+import org.hito.identity.erasure.StandingErasures;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.web.Moments;
 import org.hito.testing.Answer;

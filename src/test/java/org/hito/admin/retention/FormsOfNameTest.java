@@ -3,7 +3,8 @@ package org.hito.admin.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.hito.admin.retention.FormsOfName.Form;
+import org.hito.identity.erasure.FormsOfName;
+import org.hito.identity.erasure.FormsOfName.Form;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.hito.identity.erasure.CaseHolds;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;

@@ -10,10 +10,10 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.hito.admin.retention.DataErased;
-import org.hito.admin.retention.StandingErasures;
 import org.hito.assurance.proof.ProofShelf.Kept;
 import org.hito.assurance.proof.ProofShelf.State;
+import org.hito.identity.erasure.DataErased;
+import org.hito.identity.erasure.StandingErasures;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -1,11 +1,11 @@
 package org.hito.organisation.contact.web;
 
 import java.util.UUID;
-import org.hito.admin.retention.Erasure;
-import org.hito.admin.retention.Ground;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
+import org.hito.identity.erasure.Erasure;
+import org.hito.identity.erasure.Ground;
 import org.hito.organisation.contact.Contact;
 import org.hito.organisation.contact.EraseContact;
 import org.hito.organisation.register.Organisations;

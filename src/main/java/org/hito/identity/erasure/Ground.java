@@ -1,4 +1,4 @@
-package org.hito.admin.retention;
+package org.hito.identity.erasure;
 
 import org.hito.platform.BadInput;
 import org.hito.platform.StoredWord;

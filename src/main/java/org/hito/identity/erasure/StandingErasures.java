@@ -1,4 +1,4 @@
-package org.hito.admin.retention;
+package org.hito.identity.erasure;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

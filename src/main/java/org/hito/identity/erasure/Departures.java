@@ -1,4 +1,4 @@
-package org.hito.admin.retention;
+package org.hito.identity.erasure;
 
 import java.time.LocalDate;
 import java.util.EnumMap;
@@ -34,7 +34,7 @@ public class Departures {
         }
     }
 
-    Map<StoredKind, LastGone> last() {
+    public Map<StoredKind, LastGone> last() {
         Map<StoredKind, LastGone> last = new EnumMap<>(StoredKind.class);
         jdbc.sql("SELECT kind, day, number FROM keeping_gone").query(row -> {
             last.put(

@@ -1,4 +1,4 @@
-package org.hito.admin.retention;
+package org.hito.identity.erasure;
 
 /** How long sent mails are kept, which whoever installs Hito decides. */
 public interface MailsKept {

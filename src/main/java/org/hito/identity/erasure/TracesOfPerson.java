@@ -1,12 +1,12 @@
-package org.hito.admin.retention;
+package org.hito.identity.erasure;
 
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import org.hito.admin.retention.Erasure.Place;
 import org.hito.audit.EraseValues;
 import org.hito.audit.ErasedWords;
+import org.hito.identity.erasure.Erasure.Place;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

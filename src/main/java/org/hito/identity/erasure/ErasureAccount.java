@@ -1,4 +1,4 @@
-package org.hito.admin.retention;
+package org.hito.identity.erasure;
 
 import java.time.LocalDate;
 import java.util.List;
@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.hito.admin.retention.Erasure.Place;
-import org.hito.admin.retention.TracesOfPerson.Trace;
-import org.hito.admin.retention.WordsOfPerson.Verdict;
 import org.hito.audit.TrailEntry;
+import org.hito.identity.erasure.Erasure.Place;
+import org.hito.identity.erasure.TracesOfPerson.Trace;
+import org.hito.identity.erasure.WordsOfPerson.Verdict;
 import org.hito.platform.CommunityCalendar;
 
 /** Tells in the entry of an erasure what went and what stays, how much of it, why and until when: afterwards nothing else can. */

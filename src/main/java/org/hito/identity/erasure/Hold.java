@@ -1,4 +1,4 @@
-package org.hito.admin.retention;
+package org.hito.identity.erasure;
 
 import java.time.Instant;
 import java.util.UUID;

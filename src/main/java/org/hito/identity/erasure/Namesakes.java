@@ -1,4 +1,4 @@
-package org.hito.admin.retention;
+package org.hito.identity.erasure;
 
 /** People and organisations of another module. Erasure leaves a word in free text if it could also mean one of them. */
 public interface Namesakes {

@@ -1,4 +1,4 @@
-package org.hito.admin.retention;
+package org.hito.identity.erasure;
 
 import java.time.Clock;
 import java.util.ArrayList;
@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.admin.retention.ErasablePeople.Known;
-import org.hito.admin.retention.WordsOfPerson.Verdict;
 import org.hito.audit.AuditStream;
 import org.hito.audit.EraseValues;
 import org.hito.audit.ErasedWords;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.identity.erasure.ErasablePeople.Known;
+import org.hito.identity.erasure.WordsOfPerson.Verdict;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;
@@ -209,7 +209,7 @@ public class Erasure {
         return why;
     }
 
-    boolean isLeft(String kind, UUID id) {
+    public boolean isLeft(String kind, UUID id) {
         return of(kind).find(id).isPresent();
     }
 

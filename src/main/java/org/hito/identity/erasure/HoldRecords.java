@@ -1,4 +1,4 @@
-package org.hito.admin.retention;
+package org.hito.identity.erasure;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package org.hito.admin.retention;
+package org.hito.identity.erasure;
 
 import java.util.Arrays;
 import java.util.regex.Pattern;
@@ -24,7 +24,7 @@ public enum StoredKind {
         this.tables = Pattern.compile(tables);
     }
 
-    static StoredKind of(String table) {
+    public static StoredKind of(String table) {
         return Arrays.stream(values())
                 .filter(it -> it.tables.matcher(table).lookingAt())
                 .findFirst()

@@ -1,4 +1,4 @@
-package org.hito.admin.retention;
+package org.hito.identity.erasure;
 
 import java.sql.Timestamp;
 import java.time.Clock;
@@ -41,7 +41,7 @@ public class CaseHolds {
     }
 
     /** Those that stand first, then the newest. */
-    List<Hold> all() {
+    public List<Hold> all() {
         return jdbc.sql("SELECT * FROM keeping_hold ORDER BY lifted_at IS NOT NULL, set_at DESC, id")
                 .query(ROW)
                 .list();

@@ -1,4 +1,4 @@
-package org.hito.admin.retention;
+package org.hito.identity.erasure;
 
 import java.sql.Timestamp;
 import java.time.Clock;
@@ -10,10 +10,10 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.admin.retention.ErasablePeople.Known;
-import org.hito.admin.retention.Erasure.Shared;
-import org.hito.admin.retention.Erasure.Why;
-import org.hito.admin.retention.FormsOfName.Form;
+import org.hito.identity.erasure.ErasablePeople.Known;
+import org.hito.identity.erasure.Erasure.Shared;
+import org.hito.identity.erasure.Erasure.Why;
+import org.hito.identity.erasure.FormsOfName.Form;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
