@@ -67,23 +67,6 @@ class ResultRecords implements TrailedRecords, SummaryPages {
                                         """),
                                 Reading::unlessErased)
                         .since(DEFINED.toArray(String[]::new)),
-                // each project or action has the values from which it began
-                new Kind(
-                        "starting-point",
-                        Set.of("results.starting-point-frozen"),
-                        List.of("work", INDICATOR),
-                        List.of("baseline", "day", "source"),
-                        Match.LAST,
-                        rows.of(
-                                "{id}",
-                                "path",
-                                """
-                                SELECT s.work, s.indicator, s.value AS baseline, s.on_day AS day, s.source, coalesce(p.initiative, y.initiative) AS initiative,
-                                  coalesce('/projects/' || p.id, '/initiatives/' || y.initiative || '/years/' || y.year) AS path
-                                FROM results_starting_point s LEFT JOIN project p ON p.id = s.work
-                                  LEFT JOIN operation_action a ON a.id = s.work LEFT JOIN operation_year y ON y.id = a.year
-                                """),
-                        Reading::unlessErased),
                 new Kind(
                         INDICATOR,
                         Set.of("results.baseline-change-asked"),
