@@ -1,9 +1,8 @@
-package org.hito.admin.retention;
+package org.hito.identity.erasure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.hito.identity.erasure.FormsOfName;
 import org.hito.identity.erasure.FormsOfName.Form;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
