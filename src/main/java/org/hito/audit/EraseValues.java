@@ -81,7 +81,7 @@ public class EraseValues {
                 : Optional.empty();
     }
 
-    /** @param staying beginnings of events whose entries keep what they say, except for the name of who voted */
+    /** @param staying events whose entries keep what they say, except for the name of who voted */
     public List<Found> find(ErasedWords words, List<String> staying) {
         return changes(words, staying).stream().map(Change::found).toList();
     }
@@ -122,7 +122,7 @@ public class EraseValues {
                         .query(
                                 """
                                 SELECT * FROM (SELECT e.stream, e.seq, e.at, e.event, e.leaf, v.salt, v.data,
-                                    EXISTS (SELECT 1 FROM unnest(?) kept WHERE starts_with(e.event, kept)) AS stays
+                                    e.event = ANY (?) AS stays
                                   FROM audit_entry e JOIN audit_value v USING (stream, seq) WHERE lower(v.data) LIKE ANY (?)) it
                                 WHERE NOT stays OR position('"voter":' IN data) > 0 ORDER BY stream, seq
                                 """,

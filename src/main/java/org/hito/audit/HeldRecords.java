@@ -3,8 +3,7 @@ package org.hito.audit;
 import java.util.Collection;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.hito.audit.TrailedRecords.Kind;
-import org.springframework.beans.factory.ObjectProvider;
+import org.hito.audit.Comparison;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -13,11 +12,11 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public class HeldRecords {
 
-    private final ObjectProvider<TrailedRecords> records;
+    private final Comparison.Source declared;
     private final ToldRecords told;
 
-    HeldRecords(ObjectProvider<TrailedRecords> records, JdbcTemplate jdbc, JsonMapper json) {
-        this.records = records;
+    HeldRecords(Comparison.Source declared, JdbcTemplate jdbc, JsonMapper json) {
+        this.declared = declared;
         this.told = new ToldRecords(jdbc, json);
     }
 
@@ -26,13 +25,12 @@ public class HeldRecords {
      *
      * @param kinds those that are asked for
      */
-    public void each(Collection<AuditStream> streams, Predicate<Kind> kinds, Consumer<HeldValue> each) {
+    public void each(Collection<AuditStream> streams, Predicate<Comparison> kinds, Consumer<HeldValue> each) {
         Collection<String> names = streams.stream().map(AuditStream::name).toList();
-        records.stream().flatMap(it -> it.kinds().stream()).filter(kinds).forEach(it -> of(it, names)
-                .held(each));
+        declared.create(kinds).forEach(it -> of(it, names).held(each));
     }
 
-    private RecordPairs of(Kind kind, Collection<String> streams) {
+    private RecordPairs of(Comparison kind, Collection<String> streams) {
         RecordPairs pairs = told.of(kind, streams);
         kind.rows().all().stream()
                 .filter(it -> streams.contains(it.stream().name()))

@@ -17,20 +17,18 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.audit.TrailedRecords.Kind;
-import org.hito.audit.TrailedRecords.Row;
-import org.hito.audit.TrailedRecords.Rows;
-import org.hito.audit.TrailedRecords.Share;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Row;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.Comparison.Share;
 import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
-import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Compares what modules keep in their tables with what the trail says of it. */
@@ -49,11 +47,7 @@ public class RecordCheck {
     private static final UUID FIRST = new UUID(0, 0);
     private static final UUID LAST = new UUID(-1, -1);
 
-    private final SingletonSupplier<List<TrailedRecords>> records;
-
-    /** What each module has. A kind may keep what one comparison has read, so these only tell which modules are asked for new ones. */
-    private final SingletonSupplier<Map<TrailedRecords, List<Kind>>> catalogue;
-
+    private final Comparison.Source declared;
     private final ToldRecords told;
     private final int readWhole;
     private final TransactionTemplate moment;
@@ -61,22 +55,21 @@ public class RecordCheck {
 
     @Autowired
     RecordCheck(
-            ObjectProvider<TrailedRecords> records,
+            Comparison.Source declared,
             JdbcTemplate jdbc,
             JsonMapper json,
             PlatformTransactionManager transactions) {
-        this(records, jdbc, json, transactions, READ_WHOLE);
+        this(declared, jdbc, json, transactions, READ_WHOLE);
     }
 
     RecordCheck(
-            ObjectProvider<TrailedRecords> records,
+            Comparison.Source declared,
             JdbcTemplate jdbc,
             JsonMapper json,
             PlatformTransactionManager transactions,
             int readWhole) {
         this.readWhole = readWhole;
-        this.records = SingletonSupplier.of(() -> records.stream().toList());
-        this.catalogue = SingletonSupplier.of(this::catalogue);
+        this.declared = declared;
         this.told = new ToldRecords(jdbc, json);
         this.moment = new TransactionTemplate(transactions);
         // tables and trail as of one moment: what others commit meanwhile is no difference
@@ -93,46 +86,42 @@ public class RecordCheck {
     /** Compares all that holds now. */
     public List<Difference> compare() {
         List<Difference> found = Objects.requireNonNull(moment.execute(status ->
-                Stream.concat(differences(it -> true).stream(), others(null)).toList()));
+                Stream.concat(differences(it -> true).stream(), declared.check(null).stream()).toList()));
         last = found;
         return found;
     }
 
     /** Compares all kinds of records of one initiative. */
     public void compare(UUID initiative) {
-        List<Kind> kinds = kinds(it -> true);
+        List<Comparison> kinds = kinds(it -> true);
         String history = AuditStream.initiative(initiative).name();
         UUID next = new UUID(initiative.getMostSignificantBits(), initiative.getLeastSignificantBits() + 1);
         Share share = new Share(initiative, next, true);
         List<Difference> found = new ArrayList<>();
         moment.executeWithoutResult(status ->
                 compare(kinds, told.of(kinds, List.of(history)), it -> it.rows().of(share), found));
-        Set<String> names = kinds.stream().map(Kind::name).collect(Collectors.toSet());
+        Set<String> names = kinds.stream().map(Comparison::name).collect(Collectors.toSet());
         remember(it -> it.stream().equals(history) && names.contains(it.kind()), once(found));
     }
 
     /** Compares what this page shows, also while it is read as of an earlier day: a look-up for each kind of record on it. */
     public List<Difference> on(String page) {
-        List<Kind> kinds = kinds(it -> it.rows().areOn(page));
+        List<Comparison> kinds = kinds(it -> it.rows().areOn(page));
         if (PastMoment.read() != null) {
             return kinds.isEmpty() ? List.of() : differences(kinds, page);
         }
         if (kinds.isEmpty()) {
-            List<Difference> found = others(page).toList();
+            List<Difference> found = declared.check(page);
             if (!found.isEmpty() || !last.isEmpty()) {
-                Set<String> records = catalogue.obtain().values().stream()
-                        .flatMap(List::stream)
-                        .filter(it -> !it.repeated())
-                        .map(Kind::name)
-                        .collect(Collectors.toSet());
+                Set<String> records = declared.names();
                 remember(
-                        it -> page.equals(it.path()) && !records.contains(it.kind()) || isComparedAgain(page, it),
+                        it -> page.equals(it.path()) && !records.contains(it.kind()) || declared.rechecks(page, it),
                         found);
             }
             return found;
         }
         List<Difference> found = Objects.requireNonNull(moment.execute(status -> differences(kinds, page)));
-        Set<String> names = kinds.stream().map(Kind::name).collect(Collectors.toSet());
+        Set<String> names = kinds.stream().map(Comparison::name).collect(Collectors.toSet());
         remember(it -> page.equals(it.path()) && names.contains(it.kind()), found);
         return found;
     }
@@ -144,7 +133,7 @@ public class RecordCheck {
      * @param histories where those that are gone from their table are missed
      */
     public List<Difference> named(Set<AuditStream> histories, Set<String> names, Set<String> ids) {
-        List<Kind> asked = kinds(it -> names.contains(it.name()));
+        List<Comparison> asked = kinds(it -> names.contains(it.name()));
         List<Difference> found = Objects.requireNonNull(
                 moment.execute(status -> differences(asked, histories, null, it -> it.named(ids), it -> it.only(ids))));
         remember(it -> names.contains(it.kind()) && it.ids().values().stream().anyMatch(ids::contains), found);
@@ -169,12 +158,12 @@ public class RecordCheck {
      * @param page whose records alone matter, or null where all entries of the histories are read
      */
     private List<Difference> differences(
-            List<Kind> kinds,
+            List<Comparison> kinds,
             Set<AuditStream> besides,
             @Nullable String page,
             Function<Rows, List<Row>> some,
             UnaryOperator<RecordPairs> meant) {
-        Map<Kind, List<Row>> rows = new IdentityHashMap<>();
+        Map<Comparison, List<Row>> rows = new IdentityHashMap<>();
         kinds.forEach(it -> rows.put(it, some.apply(it.rows())));
         Set<String> streams = Stream.concat(
                         besides.stream(),
@@ -192,7 +181,7 @@ public class RecordCheck {
         return found;
     }
 
-    private List<Difference> differences(List<Kind> kinds, String page) {
+    private List<Difference> differences(List<Comparison> kinds, String page) {
         // whoever changes a record may hide its entry from the search: what is known to differ is cleared by whole
         // histories alone
         boolean whole = last.stream().anyMatch(it -> page.equals(it.path()));
@@ -209,13 +198,13 @@ public class RecordCheck {
      * @param histories none for all
      */
     public List<Difference> in(Set<AuditStream> histories, Set<String> names) {
-        List<Kind> asked = kinds(it -> names.contains(it.name()));
+        List<Comparison> asked = kinds(it -> names.contains(it.name()));
         return PastMoment.read() == null
                 ? Objects.requireNonNull(moment.execute(status -> differences(asked, histories)))
                 : differences(asked, histories);
     }
 
-    private List<Difference> differences(List<Kind> kinds, Set<AuditStream> histories) {
+    private List<Difference> differences(List<Comparison> kinds, Set<AuditStream> histories) {
         if (histories.isEmpty()) {
             return differences(kinds);
         }
@@ -226,24 +215,24 @@ public class RecordCheck {
     }
 
     /** Within the transaction of the caller, which may read as of an earlier day. */
-    public List<Difference> differences(Predicate<Kind> asked) {
+    public List<Difference> differences(Predicate<Comparison> asked) {
         return differences(kinds(asked));
     }
 
-    private List<Difference> differences(List<Kind> kinds) {
+    private List<Difference> differences(List<Comparison> kinds) {
         return differences(kinds, HISTORIES_AT_A_TIME);
     }
 
     /** @param most histories of initiatives that are compared at a time */
-    List<Difference> differences(Predicate<Kind> asked, int most) {
+    List<Difference> differences(Predicate<Comparison> asked, int most) {
         return differences(kinds(asked), most);
     }
 
-    private List<Difference> differences(List<Kind> kinds, int most) {
+    private List<Difference> differences(List<Comparison> kinds, int most) {
         List<Difference> found = new ArrayList<>();
         Map<Share, List<String>> shares = shares(told.histories(), most);
         for (int i = 0; i < kinds.size(); i += AT_A_TIME) {
-            List<Kind> some = kinds.subList(i, Math.min(i + AT_A_TIME, kinds.size()));
+            List<Comparison> some = kinds.subList(i, Math.min(i + AT_A_TIME, kinds.size()));
             if (shares.isEmpty()) {
                 compare(some, told.of(some, null), it -> it.rows().all(), found);
             }
@@ -292,32 +281,14 @@ public class RecordCheck {
     }
 
     private static void compare(
-            List<Kind> kinds, List<RecordPairs> pairs, Function<Kind, List<Row>> rows, List<Difference> found) {
+            List<Comparison> kinds, List<RecordPairs> pairs, Function<Comparison, List<Row>> rows, List<Difference> found) {
         for (int i = 0; i < pairs.size(); i++) {
             rows.apply(kinds.get(i)).forEach(pairs.get(i)::kept);
             pairs.get(i).differences(found::add);
         }
     }
 
-    private boolean isComparedAgain(String page, Difference known) {
-        return records.obtain().stream().anyMatch(it -> it.comparesAgain(page, known));
-    }
-
-    private Stream<Difference> others(@Nullable String page) {
-        return records.obtain().stream().flatMap(it -> it.others(page).stream());
-    }
-
-    private Map<TrailedRecords, List<Kind>> catalogue() {
-        Map<TrailedRecords, List<Kind>> all = new LinkedHashMap<>();
-        records.obtain().forEach(it -> all.put(it, it.kinds()));
-        return all;
-    }
-
-    private List<Kind> kinds(Predicate<Kind> asked) {
-        return catalogue.obtain().entrySet().stream()
-                .filter(module -> module.getValue().stream().anyMatch(asked))
-                .flatMap(module -> module.getKey().kinds().stream())
-                .filter(it -> !it.repeated() && asked.test(it))
-                .toList();
+    private List<Comparison> kinds(Predicate<Comparison> asked) {
+        return declared.create(it -> !it.repeated() && asked.test(it));
     }
 }

@@ -11,10 +11,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.hito.audit.TrailedRecords.Kind;
-import org.hito.audit.TrailedRecords.Match;
-import org.hito.audit.TrailedRecords.Reading;
-import org.hito.audit.TrailedRecords.Row;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.Comparison.Row;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
@@ -41,9 +41,9 @@ final class RecordPairs {
 
         /** By what the entry is. */
         static Value implied(String event, Object value, long seq) {
-            return value.equals(TrailedRecords.NOTHING)
-                    ? new Value(null, null, seq, place(TrailedRecords.STATUS))
-                    : new Value(event, value, seq, place(TrailedRecords.STATUS));
+            return value.equals(Comparison.NOTHING)
+                    ? new Value(null, null, seq, place(Comparison.STATUS))
+                    : new Value(event, value, seq, place(Comparison.STATUS));
         }
 
         static Value kept(@Nullable Object value) {
@@ -86,10 +86,10 @@ final class RecordPairs {
         private final List<Side> kept = new ArrayList<>();
     }
 
-    private final Kind kind;
+    private final Comparison kind;
     private final Map<Key, Pair> pairs = new LinkedHashMap<>();
 
-    RecordPairs(Kind kind) {
+    RecordPairs(Comparison kind) {
         this.kind = kind;
     }
 
@@ -105,12 +105,12 @@ final class RecordPairs {
             values.putAll(told.remove(0).values);
         }
         for (String field : kind.fields()) {
-            if (field.equals(TrailedRecords.AUTHOR)) {
+            if (field.equals(Comparison.AUTHOR)) {
                 values.put(field, Value.entered(author, seq, place(field), kind.reading(), event));
                 continue;
             }
             Value value = entered(stream, field, seq, event, data);
-            if (value != null && TrailedRecords.UNTOLD.equals(value.read)) {
+            if (value != null && Comparison.UNTOLD.equals(value.read)) {
                 values.remove(field);
             } else if (value != null) {
                 values.put(field, value);
@@ -122,7 +122,7 @@ final class RecordPairs {
     /** Null where the entry says nothing of the field. */
     private @Nullable Value entered(
             String stream, String field, long seq, String event, Map<String, @Nullable Object> data) {
-        if (field.equals(TrailedRecords.STATUS)) {
+        if (field.equals(Comparison.STATUS)) {
             return Value.entered(event, seq, place(field), kind.reading(), event);
         }
         String called = kind.reading().called(stream, field, event, data);
@@ -153,10 +153,10 @@ final class RecordPairs {
     }
 
     private static String place(String field) {
-        if (field.equals(TrailedRecords.STATUS)) {
+        if (field.equals(Comparison.STATUS)) {
             return "leaf/event";
         }
-        boolean ofLeaf = field.equals(TrailedRecords.EVIDENCE) || field.equals(TrailedRecords.AUTHOR);
+        boolean ofLeaf = field.equals(Comparison.EVIDENCE) || field.equals(Comparison.AUTHOR);
         return (ofLeaf ? "leaf/" : "data/") + field;
     }
 

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.audit.TrailedRecords.Kind;
-import org.hito.audit.TrailedRecords.Row;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Row;
 import org.hito.platform.Ids;
 import org.hito.platform.database.Among;
 import org.jspecify.annotations.Nullable;
@@ -57,12 +57,12 @@ final class ToldRecords {
      *
      * @param streams those that are asked for, or null for all
      */
-    RecordPairs of(Kind kind, @Nullable Collection<String> streams) {
+    RecordPairs of(Comparison kind, @Nullable Collection<String> streams) {
         return of(List.of(kind), streams).get(0);
     }
 
     /** Of several kinds at once, in their order. */
-    List<RecordPairs> of(List<Kind> kinds, @Nullable Collection<String> streams) {
+    List<RecordPairs> of(List<Comparison> kinds, @Nullable Collection<String> streams) {
         if (streams == null) {
             return read(kinds, "", (Object) events(kinds));
         }
@@ -76,7 +76,7 @@ final class ToldRecords {
      *
      * @param whole up to so many entries a history is read whole, whatever the search says of it
      */
-    List<RecordPairs> about(List<Kind> kinds, Collection<String> streams, Set<String> ids, int whole) {
+    List<RecordPairs> about(List<Comparison> kinds, Collection<String> streams, Set<String> ids, int whole) {
         String[] all = streams.toArray(String[]::new);
         String[] events = events(kinds);
         boolean anyLong = Boolean.TRUE.equals(jdbc.queryForObject(
@@ -93,9 +93,9 @@ final class ToldRecords {
      * The ids by which entries are found that tell of the records on a page: those of its address, which entries of a deleted record name, and one of each record that is not named by these. None where words
      * alone name a record, or where the page is that of a whole history.
      */
-    static Optional<Set<String>> idsOn(String page, Map<Kind, List<Row>> rows) {
+    static Optional<Set<String>> idsOn(String page, Map<Comparison, List<Row>> rows) {
         Set<String> all = new HashSet<>(ids(Arrays.stream(page.split("/"))));
-        for (Map.Entry<Kind, List<Row>> ofKind : rows.entrySet()) {
+        for (Map.Entry<Comparison, List<Row>> ofKind : rows.entrySet()) {
             for (Row row : ofKind.getValue()) {
                 List<String> own = ids(ofKind.getKey().ids().stream()
                         .map(it -> String.valueOf(row.ids().get(it))));
@@ -117,10 +117,10 @@ final class ToldRecords {
     }
 
     /** @param values the events, then what the condition asks for */
-    private List<RecordPairs> read(List<Kind> kinds, String condition, Object... values) {
+    private List<RecordPairs> read(List<Comparison> kinds, String condition, Object... values) {
         List<RecordPairs> all = kinds.stream().map(RecordPairs::new).toList();
         Set<String> withFiles = kinds.stream()
-                .filter(it -> it.fields().contains(TrailedRecords.EVIDENCE))
+                .filter(it -> it.fields().contains(Comparison.EVIDENCE))
                 .flatMap(it -> it.events().stream())
                 .collect(Collectors.toSet());
         jdbc.query(
@@ -149,7 +149,7 @@ final class ToldRecords {
         return jdbc.queryForList("SELECT name FROM audit_stream", String.class);
     }
 
-    private static String[] events(List<Kind> kinds) {
+    private static String[] events(List<Comparison> kinds) {
         return kinds.stream().flatMap(it -> it.events().stream()).distinct().toArray(String[]::new);
     }
 
@@ -158,8 +158,8 @@ final class ToldRecords {
             Map<String, @Nullable Object> values = json.readValue(data, ANY);
             if (leaf != null) {
                 values.put(
-                        TrailedRecords.EVIDENCE,
-                        json.convertValue(json.readTree(leaf).path(TrailedRecords.EVIDENCE), ANY));
+                        Comparison.EVIDENCE,
+                        json.convertValue(json.readTree(leaf).path(Comparison.EVIDENCE), ANY));
             }
             return values;
         } catch (JacksonException spoiled) {

@@ -13,13 +13,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.audit.Comparison;
 import org.hito.audit.Difference;
 import org.hito.audit.EntryCheck;
 import org.hito.audit.History;
 import org.hito.audit.History.Place;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.record.PageFiles;
 import org.hito.dashboard.InitiativeHistory.Told;
-import org.hito.document.FilePlaces;
 import org.hito.platform.Ids;
 import org.hito.platform.past.Past;
 import org.hito.workflow.engine.Models;
@@ -141,7 +141,7 @@ public class DifferenceWords {
     }
 
     private static boolean isContent(Difference it) {
-        return it.kind().equals(FilePlaces.RECORD) && it.field().equals(TrailedRecords.EVIDENCE);
+        return it.kind().equals(PageFiles.KIND) && it.field().equals(Comparison.EVIDENCE);
     }
 
     /** The model, the step if it is one, and what differs. */

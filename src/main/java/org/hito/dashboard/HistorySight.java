@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -15,6 +16,8 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.EraseValues;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
+import org.hito.audit.record.ReadRule;
+import org.hito.audit.record.RecordTypes;
 import org.hito.council.round.ClosedPapers;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
@@ -33,11 +36,14 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Removes from the history of an initiative what its reader may not see, by the {@link ReadRules rule} of each event. The entry
+ * Removes from the history of an initiative what its reader may not see, by the {@link ReadRule rule} of each event. The entry
  * itself stays, so that the chain can be followed. Auditors see everything.
  */
 @Component
 class HistorySight {
+
+    /** The only key in the data of an entry whose content the reader may not see. */
+    static final String WITHHELD = "withheld";
 
     private static final Set<String> DRAFT =
             Set.of("data", "facts", "before", "after", "findings", "document", "mediaType", "size");
@@ -94,6 +100,7 @@ class HistorySight {
     private final ProjectAccess projects;
     private final People people;
     private final ChargeList charges;
+    private final RecordTypes types;
 
     HistorySight(
             History history,
@@ -102,7 +109,8 @@ class HistorySight {
             RoundAccess roundAccess,
             ProjectAccess projects,
             People people,
-            ChargeList charges) {
+            ChargeList charges,
+            RecordTypes types) {
         this.history = history;
         this.access = access;
         this.rounds = rounds;
@@ -110,6 +118,7 @@ class HistorySight {
         this.projects = projects;
         this.people = people;
         this.charges = charges;
+        this.types = types;
     }
 
     /**
@@ -121,6 +130,7 @@ class HistorySight {
      * @param projects that were put before a body of the reader
      * @param recusedFrom whether the reader is recused from an item
      * @param receipts ids of the files that prove payments by firms
+     * @param rules gives the read rule of an entry
      */
     record Glance(
             Sight sight,
@@ -130,11 +140,12 @@ class HistorySight {
             Set<String> open,
             Set<String> projects,
             Predicate<UUID> recusedFrom,
-            Supplier<Set<String>> receipts) {
+            Supplier<Set<String>> receipts,
+            Function<HistoryEntry, ReadRule> rules) {
 
         static Glance ofAuditor(UUID reader) {
             return new Glance(
-                    Sight.AUDIT, reader, Long.MAX_VALUE, ClosedPapers.NONE, Set.of(), Set.of(), item -> false, Set::of);
+                    Sight.AUDIT, reader, Long.MAX_VALUE, ClosedPapers.NONE, Set.of(), Set.of(), item -> false, Set::of, entry -> ReadRule.AUDITORS);
         }
 
         HistoryEntry cut(HistoryEntry entry) {
@@ -146,12 +157,12 @@ class HistorySight {
                 // it repeats what another entry says, which this reader may not see
                 return without(entry, data, REPEATED);
             }
-            return switch (ReadRules.of(entry)) {
-                case AUDITORS, FORM -> ReadRules.withheld(entry);
-                case TEAM -> sight == Sight.TEAM ? entry : ReadRules.withheld(entry);
-                case DELIVERY -> sight == Sight.TEAM || data.get("price") == null ? entry : ReadRules.withheld(entry);
+            return switch (rules.apply(entry)) {
+                case AUDITORS, FORM -> withheld(entry);
+                case TEAM -> sight == Sight.TEAM ? entry : withheld(entry);
+                case DELIVERY -> sight == Sight.TEAM || data.get("price") == null ? entry : withheld(entry);
                 case BALLOT -> ballotIsHidden(entry, data) ? without(entry, data, BALLOT) : entry;
-                case UNLESS_RECUSED -> isRecused(data) ? ReadRules.withheld(entry) : withoutDrafts(entry, data);
+                case UNLESS_RECUSED -> isRecused(data) ? withheld(entry) : withoutDrafts(entry, data);
                 case READERS -> withoutDrafts(entry, data);
             };
         }
@@ -259,7 +270,7 @@ class HistorySight {
                 ? projects.shown().stream().map(UUID::toString).collect(Collectors.toUnmodifiableSet())
                 : Set.of();
         return new Glance(
-                sight, reader, submitted, closed, open, shown, this::isRecusedFrom, receipts(initiative.id()));
+                sight, reader, submitted, closed, open, shown, this::isRecusedFrom, receipts(initiative.id()), types::readRule);
     }
 
     /** The same of several at once, by their ids. */
@@ -293,7 +304,7 @@ class HistorySight {
                                 open,
                                 shown,
                                 this::isRecusedFrom,
-                                receipts(id))));
+                                receipts(id), types::readRule)));
     }
 
     private boolean isRecusedFrom(UUID item) {
@@ -306,13 +317,13 @@ class HistorySight {
     }
 
     /** For somebody who works on a project without being in the team: no confidential entries, and no opinions of advisers. */
-    static HistoryEntry outsideTheTeam(HistoryEntry entry) {
+    HistoryEntry outsideTheTeam(HistoryEntry entry) {
         Map<String, @Nullable Object> data = entry.data();
         if (data == null) {
             return entry;
         }
-        if (ReadRules.of(entry) != ReadRules.Rule.READERS) {
-            return ReadRules.withheld(entry);
+        if (types.readRule(entry) != ReadRule.READERS) {
+            return withheld(entry);
         }
         return entry.event().equals("council.opinion-given") ? Glance.without(entry, data, OPINION) : entry;
     }
@@ -328,6 +339,21 @@ class HistorySight {
                 && history.entry(stream, history.last(stream, "initiative.milestone-submitted"))
                         .filter(it -> !enteredAt.isAfter(it.at()))
                         .isPresent();
+    }
+
+    /** The entry without its content. It keeps its place, time, actor, event and hash. */
+    private static HistoryEntry withheld(HistoryEntry entry) {
+        return new HistoryEntry(
+                entry.stream(),
+                entry.seq(),
+                entry.at(),
+                entry.actorKind(),
+                entry.actor(),
+                entry.event(),
+                entry.reference(),
+                Map.of(),
+                Map.of(WITHHELD, true),
+                entry.hash());
     }
 
     static List<HistoryEntry> cut(List<HistoryEntry> entries, Glance glance) {

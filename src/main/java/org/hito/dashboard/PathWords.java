@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.audit.record.Aspect;
+import org.hito.audit.record.RecordTypes;
 import org.hito.platform.Ids;
+import org.hito.platform.web.AsOfPaths;
 import org.hito.platform.web.Moments;
-import org.hito.platform.web.OnRecord;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -25,10 +27,14 @@ class PathWords {
 
     private final MessageSource messages;
     private final Moments moments;
+    private final RecordTypes types;
+    private final AsOfPaths asOf;
 
-    PathWords(MessageSource messages, Moments moments) {
+    PathWords(MessageSource messages, Moments moments, RecordTypes types, AsOfPaths asOf) {
         this.messages = messages;
         this.moments = moments;
+        this.types = types;
+        this.asOf = asOf;
     }
 
     /**
@@ -51,10 +57,17 @@ class PathWords {
                 .reduce((first, last) -> names.containsKey(last) ? last : first)
                 .or(() -> askedFor(path, names))
                 .map(it -> thing(
-                        kind, it, names.get(it), ThingNames.BY_PLACE.containsKey(steps.get(0)) && isAt(steps, it)))
+                        kind, it, names.get(it), hasTitle(steps.get(0)) && isAt(steps, it)))
                 .orElseGet(() -> say("place.named", kind));
         String whole = part(steps).map(it -> say("place.part", thing, it)).orElse(thing);
         return day(path).map(it -> say("place.at", whole, it)).orElse(whole);
+    }
+
+    /** Whether the records at this first segment of a path have a declared title. */
+    boolean hasTitle(String collection) {
+        return types.inCollection(collection)
+                .flatMap(it -> it.first(Aspect.Title.class))
+                .isPresent();
     }
 
     /** A list or an export that was asked for about one thing. */
@@ -93,11 +106,11 @@ class PathWords {
 
     /** As of which it was read. */
     private Optional<String> day(String path) {
-        return path.contains(OnRecord.AT + "=") && OnRecord.is(path.replaceFirst("[?#].*", ""))
+        return path.contains(AsOfPaths.AT + "=") && asOf.isAsOf(path.replaceFirst("[?#].*", ""))
                 ? Optional.ofNullable(UriComponentsBuilder.fromUriString(path)
                                 .build()
                                 .getQueryParams()
-                                .getFirst(OnRecord.AT))
+                                .getFirst(AsOfPaths.AT))
                         .filter(it -> !it.isBlank())
                         .map(moments::said)
                 : Optional.empty();

@@ -54,7 +54,7 @@ public class ProjectHistory {
         if (!access.seesWorkOf(initiative)) {
             return history.about(AuditStream.initiative(initiative), things, newestFirst, after, limit)
                     .with(found -> sentences.toldInProject(
-                            found.stream().map(HistorySight::outsideTheTeam).toList()));
+                            found.stream().map(sight::outsideTheTeam).toList()));
         }
         // entries of a vote name neither the project nor, after the first one, what was asked
         PageOf.all(from -> rounds.page(new RoundList.Filter(initiative, null, null), from, PageLimit.MAX))

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.PeopleNames;
+import org.hito.audit.record.RecordLookup;
 import org.hito.council.body.Bodies;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.RoundList;
@@ -48,7 +49,7 @@ public class TrailNames {
     private final ItemTitles titles;
     private final ObjectProvider<FirmNames> firms;
     private final TaskThings tasks;
-    private final ThingNames things;
+    private final RecordLookup records;
     private final MessageSource messages;
 
     TrailNames(
@@ -60,7 +61,7 @@ public class TrailNames {
             ItemTitles titles,
             ObjectProvider<FirmNames> firms,
             TaskThings tasks,
-            ThingNames things,
+            RecordLookup records,
             MessageSource messages) {
         this.people = people;
         this.initiatives = initiatives;
@@ -70,7 +71,7 @@ public class TrailNames {
         this.titles = titles;
         this.firms = firms;
         this.tasks = tasks;
-        this.things = things;
+        this.records = records;
         this.messages = messages;
     }
 
@@ -91,7 +92,7 @@ public class TrailNames {
         Map<UUID, String> names = new HashMap<>(all(ids));
         List<UUID> others = ids.stream().filter(it -> !names.containsKey(it)).toList();
         if (!others.isEmpty()) {
-            names.putAll(things.of(others));
+            records.titles(others).forEach((id, title) -> names.put(id, titles.say(title)));
             firms.forEach(it -> names.putAll(it.names(others)));
             rounds.all(others)
                     .forEach(it -> names.put(it.id(), titles.say(it.item().title())));

@@ -201,7 +201,7 @@ public class TrailSentences {
 
     /** What its reader may not see is told by a sentence without it. */
     private static String key(HistoryEntry entry, Map<String, @Nullable Object> data, Map<String, String> told) {
-        if (data.containsKey(ReadRules.WITHHELD)) {
+        if (data.containsKey(HistorySight.WITHHELD)) {
             return "history.withheld";
         }
         if (entry.event().startsWith("council.choice-") && !data.containsKey("chosen")) {

@@ -1,20 +1,31 @@
 package org.hito.document;
 
+import static org.hito.audit.Comparison.AUTHOR;
+import static org.hito.audit.Comparison.EVIDENCE;
+import static org.hito.audit.record.ReadRule.READERS;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Row;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.Comparison.Share;
+import org.hito.audit.record.FilesOnPages;
+import org.hito.audit.record.PageFiles;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds what files are: their content by its hash. */
+/** Declares uploaded files, and compares their content with the hash in the audit log. */
 @Component
-class DocumentRecords implements TrailedRecords {
+class DocumentRecords implements RecordDeclaration {
 
     private static final String DOCUMENT = "document";
     private static final String SIZE = "size";
@@ -31,21 +42,52 @@ class DocumentRecords implements TrailedRecords {
             WHERE hash <> sha256
             """;
 
-    private final JdbcClient jdbc;
-    private final ObjectProvider<FilePlaces> places;
+    private static final String IN_ENTRY =
+            """
+            SELECT e.leaf || coalesce(v.data, '') FROM audit_entry e LEFT JOIN audit_value v USING (stream, seq)
+            WHERE e.seq = CAST(:number AS bigint) AND e.stream =
+            """;
+    private static final String INITIATIVE_OF_STREAM =
+            """
+            SELECT CAST(substring(:stream from '^initiative:([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$') AS uuid)
+            """;
 
-    DocumentRecords(JdbcClient jdbc, ObjectProvider<FilePlaces> places) {
+    /** A file that no record uses is listed by the audit entry of its upload. */
+    private static final String UPLOADS =
+            """
+            SELECT 3, '/initiatives/' || :id || '/history/' || seq, leaf FROM audit_entry
+            WHERE stream = 'initiative:' || :id AND event = 'document.uploaded'
+            """;
+
+    private final JdbcClient jdbc;
+    private final FilesOnPages pages;
+
+    DocumentRecords(JdbcClient jdbc, FilesOnPages pages) {
         this.jdbc = jdbc;
-        this.places = places;
+        this.pages = pages;
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("file", "document")
+                        .readableBy(READERS)
+                        .events("document.uploaded")
+                        .address("/documents/{id}")
+                        .titledBy("name")
+                        .files(PageFiles.onPage("/initiatives/{id}/history/{number}", IN_ENTRY + "'initiative:' || :id"))
+                        .files(PageFiles.onPage("/audit/streams/{stream}/{number}", IN_ENTRY + ":stream")
+                                .ofInitiative(INITIATIVE_OF_STREAM))
+                        .files(PageFiles.places(UPLOADS))
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
         List<String> told = List.of("name", SIZE, TYPE, EVIDENCE, AUTHOR, AT);
         return List.of(
-                new Kind(FilePlaces.RECORD, UPLOADED, ID, told, Match.EACH, new Files(TOLD)).since(SIZE, TYPE, AT),
+                new Comparison(PageFiles.KIND, UPLOADED, ID, told, Match.EACH, new Files(TOLD)).since(SIZE, TYPE, AT),
                 // those whose content is another one than their rows tell
-                new Kind(FilePlaces.RECORD, UPLOADED, ID, List.of(EVIDENCE), Match.SOME, new Files(CHANGED)));
+                new Comparison(PageFiles.KIND, UPLOADED, ID, List.of(EVIDENCE), Match.SOME, new Files(CHANGED)));
     }
 
     private final class Files implements Rows {
@@ -80,7 +122,9 @@ class DocumentRecords implements TrailedRecords {
         @Override
         public @Nullable String page(AuditStream history, Map<String, String> named) {
             return history.initiative()
-                    .map(it -> places.getObject().page(it, named.getOrDefault(DOCUMENT, "")))
+                    // a file on no page was inserted into the table directly
+                    .map(it -> pages.pageOf(it, named.getOrDefault(DOCUMENT, ""))
+                            .orElse("/initiatives/" + it + "/dossier"))
                     .orElse(null);
         }
     }

@@ -1,27 +1,45 @@
 package org.hito.document;
 
-import java.util.List;
+import java.util.stream.Collectors;
+import org.hito.audit.record.Aspect.Evidence;
+import org.hito.audit.record.RecordTypes;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
+import org.hito.initiative.RecordAccess;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Whoever sees records of an initiative reads what they rest on. */
+/** Lets those who may read a record download the files that its record type declares as evidence. */
 @Component
 class ReadEvidence implements ReadGrant {
 
-    private final List<EvidenceOfRecords> records;
+    private final RecordTypes types;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
+    private final JdbcClient jdbc;
 
-    ReadEvidence(List<EvidenceOfRecords> records, Initiatives initiatives, InitiativeAccess access) {
-        this.records = records;
+    ReadEvidence(RecordTypes types, Initiatives initiatives, InitiativeAccess access, JdbcClient jdbc) {
+        this.types = types;
         this.initiatives = initiatives;
         this.access = access;
+        this.jdbc = jdbc;
     }
 
     @Override
     public boolean mayRead(DocumentView document) {
-        return access.seesMoreThanName(initiatives.get(document.initiative()))
-                && records.stream().anyMatch(it -> it.names(document.initiative(), document.id()));
+        Sight sight = access.sight(initiatives.get(document.initiative()));
+        String anyEvidence = types.all().stream()
+                .filter(it -> RecordAccess.allows(it, sight))
+                .flatMap(it -> it.all(Evidence.class).stream())
+                .map(it -> "EXISTS (SELECT 1 FROM (%s) it WHERE it.initiative = :id AND strpos(files::text, :file) > 0)"
+                        .formatted(it.query()))
+                .collect(Collectors.joining(" OR "));
+        return !anyEvidence.isEmpty()
+                && jdbc.sql("SELECT " + anyEvidence)
+                        .param("id", document.initiative())
+                        .param("file", document.id().toString())
+                        .query(Boolean.class)
+                        .single();
     }
 }

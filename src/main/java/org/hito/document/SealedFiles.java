@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.RecordCheck;
+import org.hito.audit.record.PageFiles;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.Ids;
 import org.hito.platform.past.Past;
@@ -71,7 +72,7 @@ public class SealedFiles {
     /** Whoever comes upon a changed file finds it for everybody: pages and alarms need not wait for the next comparison. */
     void tellChanged(DocumentView document) {
         AfterRequest.then(() -> records.named(
-                Set.of(), Set.of(FilePlaces.RECORD), Set.of(document.id().toString())));
+                Set.of(), Set.of(PageFiles.KIND), Set.of(document.id().toString())));
     }
 
     private Map<String, String> sealed(UUID initiative, Set<String> ids) {

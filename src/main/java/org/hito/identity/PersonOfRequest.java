@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.platform.web.OnRecord;
+import org.hito.platform.web.AsOfPaths;
 import org.hito.platform.web.Paths;
 import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.RequestAttributes;
@@ -21,6 +21,12 @@ class PersonOfRequest {
 
     private static final String PREFIX = PersonOfRequest.class.getName() + ".";
     private static final String NAMED = PREFIX + "named";
+
+    private final AsOfPaths asOf;
+
+    PersonOfRequest(AsOfPaths asOf) {
+        this.asOf = asOf;
+    }
 
     void remember(PersonView person) {
         RequestAttributes request = RequestContextHolder.getRequestAttributes();
@@ -58,7 +64,7 @@ class PersonOfRequest {
     /** Whom this page names until now, by id, if it is the one that is looked at and tells of one thing. */
     Set<String> namedOn(String page) {
         return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes request
-                        && OnRecord.is(page)
+                        && asOf.isAsOf(page)
                         && Paths.asked(request.getRequest()).equals(page)
                 ? Set.copyOf(named(request))
                 : Set.of();

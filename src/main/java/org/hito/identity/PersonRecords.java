@@ -1,5 +1,8 @@
 package org.hito.identity;
 
+import static org.hito.audit.Comparison.NOTHING;
+import static org.hito.audit.Comparison.UNTOLD;
+
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,21 +11,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.hito.audit.AuditStream;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.Comparison.Row;
 import org.hito.audit.ErasedWords;
 import org.hito.audit.TrailEntry;
-import org.hito.audit.TrailedRecords;
 import org.hito.audit.record.EarlierFacts;
 import org.hito.audit.record.PagePath;
-import org.hito.audit.record.SummaryPages;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Summary;
 import org.hito.audit.record.TrailedRows;
 import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds what people are called, and which roles they have and have not. */
+/** Declares people, and compares their names, roles and accounts with the audit log. */
 @Component
-class PersonRecords implements TrailedRecords, SummaryPages, EarlierFacts {
+class PersonRecords implements RecordDeclaration, EarlierFacts {
 
     private static final String PERSON = "person";
     private static final String NAME = "name";
@@ -70,26 +78,70 @@ class PersonRecords implements TrailedRecords, SummaryPages, EarlierFacts {
     private final TrailedRows rows;
     private final PersonOfRequest request;
     private final JdbcClient jdbc;
+    private final People people;
 
-    PersonRecords(TrailedRows rows, PersonOfRequest request, JdbcClient jdbc) {
+    PersonRecords(TrailedRows rows, PersonOfRequest request, JdbcClient jdbc, People people) {
         this.rows = rows;
         this.request = request;
         this.jdbc = jdbc;
+        this.people = people;
     }
 
     @Override
-    public List<Kind> kinds() {
-        Kind roles = roles(false);
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("person", "person")
+                        .parts("person_role", "person_access")
+                        .events(
+                                "identity.firm-account-changed",
+                                "identity.firm-account-opened",
+                                "identity.first-administrator-made",
+                                "identity.person-added",
+                                "identity.person-changed",
+                                "identity.person-disabled",
+                                "identity.person-enabled",
+                                "identity.role-given-by-rule",
+                                "identity.role-given",
+                                "identity.role-had",
+                                "identity.role-taken-by-rule",
+                                "identity.role-taken")
+                        .referencesOrganisation("organisation")
+                        .page("/people/{id}")
+                        .page(ALL)
+                        .auditSearchKind("person")
+                        .linkedBy("person", 200, it -> people.require(Role.AUDITOR))
+                        .shownOn(this::summary)
+                        .comparedBy(this::comparisons),
+                RecordType.withoutTable("sign-in")
+                        .events(
+                                "identity.calendar-address-made",
+                                "identity.calendar-address-withdrawn",
+                                "identity.password-changed",
+                                "identity.password-link-asked",
+                                "identity.password-link-made",
+                                "identity.password-set",
+                                "identity.sessions-ended",
+                                "identity.sign-in-failed",
+                                "identity.sign-in-throttled",
+                                "identity.signed-in-by",
+                                "identity.signed-in",
+                                "identity.signed-out",
+                                "identity.token-made",
+                                "identity.token-revoked"));
+    }
+
+    private List<Comparison> comparisons() {
+        Comparison roles = roles(false);
         // had before the trail told of each: nothing is known of them until it does
-        Kind early = roles(true).since(ROLE);
+        Comparison early = roles(true).since(ROLE);
         // people are told of by the names of today, also on earlier days
         return PastMoment.read() == null
                 ? List.of(roles, early, listed(), names(), accounts(), open(IN_ACCOUNT), open(ON_A_DAY))
                 : List.of(roles, early);
     }
 
-    private Kind roles(boolean early) {
-        return new Kind(
+    private Comparison roles(boolean early) {
+        return new Comparison(
                 ROLE,
                 MOVED,
                 List.of(PERSON, ROLE),
@@ -100,8 +152,8 @@ class PersonRecords implements TrailedRecords, SummaryPages, EarlierFacts {
     }
 
     /** Whoever adds to that list could hide a role that nobody gave. */
-    private Kind listed() {
-        return new Kind(
+    private Comparison listed() {
+        return new Comparison(
                 ROLE,
                 Set.of(HAD),
                 List.of(PERSON, ROLE),
@@ -111,8 +163,8 @@ class PersonRecords implements TrailedRecords, SummaryPages, EarlierFacts {
     }
 
     /** Whoever is of a firm stands in the trail by username. */
-    private Kind names() {
-        return new Kind(
+    private Comparison names() {
+        return new Comparison(
                         PERSON,
                         NAMED,
                         List.of(PERSON),
@@ -136,8 +188,8 @@ class PersonRecords implements TrailedRecords, SummaryPages, EarlierFacts {
         }
     }
 
-    private Kind accounts() {
-        return new Kind(
+    private Comparison accounts() {
+        return new Comparison(
                         ACCOUNT,
                         OPENED,
                         List.of(PERSON),
@@ -153,11 +205,11 @@ class PersonRecords implements TrailedRecords, SummaryPages, EarlierFacts {
     }
 
     /** @param where it is told whether they can sign in */
-    private Kind open(String where) {
+    private Comparison open(String where) {
         Set<String> events = new HashSet<>(OPENED);
         events.remove(ERASED);
         events.addAll(Set.of("identity.person-enabled", DISABLED));
-        return new Kind(
+        return new Comparison(
                         ACCOUNT,
                         events,
                         List.of(PERSON),
@@ -186,8 +238,7 @@ class PersonRecords implements TrailedRecords, SummaryPages, EarlierFacts {
         }
     }
 
-    @Override
-    public Optional<Summary> summary(String page) {
+    private Optional<Summary> summary(String page) {
         if (page.equals(ALL)) {
             return Optional.of(new Summary(AuditStream.SYSTEM, Set.of(ROLE, PERSON, ACCOUNT)));
         }

@@ -3,14 +3,17 @@ package org.hito.initiative;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
 import org.hito.audit.TrailEntry;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds which bodies decide about an initiative and advise it. */
+/** Logs and compares which bodies decide on an initiative and advise it. */
 @Component
-public class InitiativeBodies implements TrailedRecords {
+public class InitiativeBodies implements RecordDeclaration {
 
     static final String DECIDES = "decidingBody";
     static final String ADVISES = "advisoryBody";
@@ -21,15 +24,21 @@ public class InitiativeBodies implements TrailedRecords {
         this.rows = rows;
     }
 
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.withoutTable("initiative-bodies")
+                        .comparedBy(this::comparisons));
+    }
+
     /** An entry by which one of them may be another. */
     public static TrailEntry told(TrailEntry entry, Initiative now) {
         return entry.with(DECIDES, Objects.toString(now.body(), null))
                 .with(ADVISES, Objects.toString(now.advisoryBody(), null));
     }
 
-    @Override
-    public List<Kind> kinds() {
-        return List.of(new Kind(
+    private List<Comparison> comparisons() {
+        return List.of(new Comparison(
                         "initiative",
                         Set.of("initiative.registered", "council.body-named", "initiative.confirmation-asked"),
                         List.of(),

@@ -1,17 +1,25 @@
 package org.hito.initiative;
 
+import static org.hito.audit.Comparison.NOTHING;
+import static org.hito.audit.record.ReadRule.READERS;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds who works in an initiative, and who stands in for its director. */
+/** Declares the team of an initiative, including the stand-in for its director. */
 @Component
-class TeamRecords implements TrailedRecords {
+class TeamRecords implements RecordDeclaration {
 
     private static final String INITIATIVE = "initiative";
     private static final String REGISTERED = "initiative.registered";
@@ -26,9 +34,22 @@ class TeamRecords implements TrailedRecords {
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
         return List.of(
-                new Kind(
+                RecordType.of("team", "initiative_member")
+                        .readableBy(READERS)
+                        .events(
+                                "initiative.stand-in-named",
+                                "initiative.stand-in-over",
+                                "initiative.succeeded",
+                                "initiative.team-joined",
+                                "initiative.team-left")
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
                                 INITIATIVE,
                                 Set.of(
                                         REGISTERED,
@@ -50,7 +71,7 @@ class TeamRecords implements TrailedRecords {
                                         """,
                                         TrailedRows.moments(Team.SINCE)))
                         .since(Team.TOLD, Team.SINCE),
-                new Kind(
+                new Comparison(
                         INITIATIVE,
                         Set.of(REGISTERED, STAND_IN, SUCCEEDED, BACK),
                         List.of(),

@@ -24,6 +24,7 @@
             "community",
             "identity",
             "audit",
+            "audit::record",
             "platform"
         })
 @NullMarked

@@ -8,13 +8,12 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.audit.TrailedRecords.Row;
+import org.hito.audit.Comparison.Row;
 import org.hito.audit.word.EntryWords;
 import org.hito.testing.HitoTest;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -30,7 +29,7 @@ class LongHistoriesIT {
     private static final int PAGES_OF_KIND = 2;
 
     @Autowired
-    ObjectProvider<TrailedRecords> records;
+    Comparison.Source records;
 
     @Autowired
     JdbcTemplate jdbc;
@@ -67,8 +66,7 @@ class LongHistoriesIT {
     @Test
     void pages_of_every_kind_tell_the_same() {
         RecordCheck whole = new RecordCheck(records, jdbc, json, transactions, Integer.MAX_VALUE);
-        List<String> pages = records.stream()
-                .flatMap(it -> it.kinds().stream())
+        List<String> pages = records.create(it -> true).stream()
                 .flatMap(kind -> kind.rows().all().stream()
                         .map(Row::path)
                         .filter(Objects::nonNull)

@@ -50,9 +50,6 @@ class ThousandChangesIT {
     private static final int OFFLINE = 40;
 
     @Autowired
-    List<TrailedRecords> kept;
-
-    @Autowired
     RecordCheck records;
 
     @Autowired

@@ -72,7 +72,7 @@ class PathWordsTest {
                 .map(it -> it.replaceFirst("^/api", ""))
                 .filteredOn(it -> it.matches("/[^/]+/\\{id}.*"))
                 .extracting(it -> it.split("/")[1])
-                .filteredOn(it -> !ThingNames.BY_PLACE.containsKey(it))
+                .filteredOn(it -> !words.hasTitle(it))
                 .isSubsetOf(
                         "actors",
                         "bodies",

@@ -14,35 +14,58 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.audit.HistoryEntry;
+import org.hito.audit.record.Aspect;
+import org.hito.audit.record.RecordTypes;
 import org.hito.council.round.ClosedPapers;
 import org.hito.dashboard.HistorySight.Glance;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.platform.Actor;
+import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
 
 /** Every audit event has a read rule, and the rules hide what their records hide. */
+@HitoTest
 class ReadRulesTest {
 
     private static final String SECRET = "marked text";
     private static final String OPEN_ROUND = UUID.randomUUID().toString();
     private static final UUID RECUSED_ITEM = UUID.randomUUID();
 
+    @Autowired
+    RecordTypes types;
+
+    @Autowired
+    HistorySight history;
+
     @Test
     void everyEventHasARule() throws IOException {
+        List<String> declared = types.all(Aspect.Event.class).stream().map(Aspect.Event::name).toList();
+
         assertThat(found("src/main/resources/i18n", "(?m)^trail\\.([a-z]+\\.[a-z-]+) *="))
                 .hasSizeGreaterThan(300)
-                .filteredOn(event -> !ReadRules.has(event))
-                .as("add these events to audit/read-rules.properties")
+                .filteredOn(event -> !declared.contains(event))
+                .as("declare these events with their record type")
                 .containsOnly("project.unseen");
     }
 
     @Test
+    void everyDeclaredEventHasASentence() throws IOException {
+        assertThat(types.all(Aspect.Event.class))
+                .isNotEmpty()
+                .extracting(Aspect.Event::name)
+                .isSubsetOf(found("src/main/resources/i18n", "(?m)^trail\\.([a-z]+\\.[a-z-]+) *="));
+    }
+
+    @Test
     void everyProcessHasARule() throws IOException {
+        List<String> declared = types.all(Aspect.Process.class).stream().map(Aspect.Process::key).toList();
+
         assertThat(found("bpmn", "<bpmn:process id=\"([^\"]+)\""))
                 .isNotEmpty()
-                .allMatch(process -> ReadRules.has("process." + process));
+                .containsExactlyInAnyOrderElementsOf(declared);
     }
 
     @ParameterizedTest
@@ -63,7 +86,7 @@ class ReadRulesTest {
         assertThat(shows(Sight.AUDIT, entry)).isTrue();
         assertThat(shows(Sight.TEAM, entry)).isEqualTo(team);
         assertThat(shows(Sight.BODY, entry)).isEqualTo(council);
-        assertThat(HistorySight.outsideTheTeam(entry).toString().contains(SECRET))
+        assertThat(history.outsideTheTeam(entry).toString().contains(SECRET))
                 .isEqualTo(council);
         assertThat(glance(Sight.BODY).cut(entry))
                 .usingRecursiveComparison()
@@ -88,12 +111,12 @@ class ReadRulesTest {
                 .isTrue();
     }
 
-    private static boolean shows(Sight sight, HistoryEntry entry) {
+    private boolean shows(Sight sight, HistoryEntry entry) {
         return glance(sight).cut(entry).toString().contains(SECRET);
     }
 
     /** A reader for whom everything has been submitted, so that nothing is hidden as a draft. */
-    private static Glance glance(Sight sight) {
+    private Glance glance(Sight sight) {
         return new Glance(
                 sight,
                 UUID.randomUUID(),
@@ -102,7 +125,8 @@ class ReadRulesTest {
                 Set.of(OPEN_ROUND),
                 Set.of(),
                 RECUSED_ITEM::equals,
-                Set::of);
+                Set::of,
+                types::readRule);
     }
 
     private static HistoryEntry entry(String event, Map<String, Object> data) {

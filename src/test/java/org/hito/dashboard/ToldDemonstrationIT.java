@@ -22,11 +22,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.assurance.desk.TrailSearch;
-import org.hito.assurance.desk.web.ThingsOfEntry;
 import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.HistoryQuery;
+import org.hito.audit.record.EntryLinks;
 import org.hito.council.item.ItemTitles;
 import org.hito.dashboard.InitiativeHistory.Filter;
 import org.hito.dashboard.InitiativeHistory.Told;
@@ -104,7 +104,7 @@ class ToldDemonstrationIT {
     MessageSource messages;
 
     @Autowired
-    ThingsOfEntry shown;
+    EntryLinks shown;
 
     @Autowired
     TrailSearch search;

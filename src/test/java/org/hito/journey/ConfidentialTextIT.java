@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.hito.audit.record.RecordTypes;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,6 +45,9 @@ class ConfidentialTextIT {
     int port;
 
     @Autowired
+    RecordTypes types;
+
+    @Autowired
     @Qualifier("requestMappingHandlerMapping")
     RequestMappingHandlerMapping mappings;
 
@@ -64,7 +68,7 @@ class ConfidentialTextIT {
         records = new MarkedRecords(client, jdbc, initiative);
         records.create();
 
-        for (String path : new ReadablePaths(mappings, jdbc, client, 1, records.ids).all()) {
+        for (String path : new ReadablePaths(mappings, types, jdbc, client, 1, records.ids).all()) {
             // the demonstration's mailbox shows everybody's mail; recipients are checked separately
             if (!path.startsWith("/mails")) {
                 paths.add(path);

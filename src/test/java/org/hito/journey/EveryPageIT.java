@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.hito.audit.record.RecordTypes;
 import org.hito.testing.As;
 import org.hito.testing.WholeDemonstration;
 import org.junit.jupiter.api.BeforeAll;
@@ -77,6 +78,9 @@ class EveryPageIT {
     int port;
 
     @Autowired
+    RecordTypes types;
+
+    @Autowired
     @Qualifier("requestMappingHandlerMapping")
     RequestMappingHandlerMapping mappings;
 
@@ -104,7 +108,7 @@ class EveryPageIT {
 
     @BeforeAll
     void readEverything() {
-        paths = new ReadablePaths(mappings, jdbc, new ApiClient(port, as), EACH, Map.of()).all();
+        paths = new ReadablePaths(mappings, types, jdbc, new ApiClient(port, as), EACH, Map.of()).all();
         readings = READERS.parallelStream().collect(Collectors.toMap(it -> it, this::reading));
     }
 

@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.RecordTypes;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
@@ -22,6 +24,7 @@ final class ReadablePaths {
     private static final String UNKNOWN = new UUID(0, 0).toString();
 
     private final RequestMappingHandlerMapping mappings;
+    private final RecordTypes types;
     private final JdbcTemplate jdbc;
     private final ApiClient client;
     private final int each;
@@ -33,11 +36,13 @@ final class ReadablePaths {
      */
     ReadablePaths(
             RequestMappingHandlerMapping mappings,
+            RecordTypes types,
             JdbcTemplate jdbc,
             ApiClient client,
             int each,
             Map<String, List<String>> chosen) {
         this.mappings = mappings;
+        this.types = types;
         this.jdbc = jdbc;
         this.client = client;
         this.each = each;
@@ -92,40 +97,20 @@ final class ReadablePaths {
         }
         return switch (kind) {
             case "initiatives" -> initiatives();
-            case "actors" -> ids("SELECT id::text FROM organisation ORDER BY name_key");
-            case "contacts" -> ids("SELECT id::text FROM actor_contact");
-            case "enrolments" -> ids("SELECT id::text FROM enrolment");
-            case "conditions" -> ids("SELECT id::text FROM council_condition");
-            case "charges" -> ids("SELECT delivery::text FROM service_payment ORDER BY recorded_at, id");
-            case "contributions" -> ids("SELECT id::text FROM contribution ORDER BY promised_at, id");
-            case "representations" -> ids("SELECT DISTINCT id::text FROM operation_representation");
-            case "commitments" -> ids("SELECT id::text FROM actor_commitment ORDER BY position");
-            case "anchors" -> ids("SELECT DISTINCT id::text FROM business_anchor");
-            case "networks" -> ids("SELECT id::text FROM business_network ORDER BY at, id");
-            case "needs" -> ids("SELECT id::text FROM business_need ORDER BY at, id");
-            case "deals" -> ids("SELECT id::text FROM encounter_deal ORDER BY at, id");
-            case "agreed-contacts" -> ids("SELECT id::text FROM encounter_contact ORDER BY at, id");
-            case "encounters" -> ids("SELECT id::text FROM encounter ORDER BY at, id");
-            case "services" -> ids("SELECT id::text FROM cluster_service ORDER BY registered_at, id");
-            case "service-deliveries" -> ids("SELECT id::text FROM service_delivery ORDER BY recorded_at, id");
-            case "service-overrides" -> ids("SELECT id::text FROM service_override ORDER BY requested_at, id");
-            case "indicators" -> ids("SELECT id::text FROM results_indicator ORDER BY name, id");
-            case "rounds", "decisions" -> ids("SELECT id::text FROM council_round");
-            case "bodies" -> ids("SELECT id::text FROM council_body");
-            case "sessions" -> ids("SELECT id::text FROM council_session");
-            case "minutes" -> ids("SELECT id::text FROM council_minutes");
-            case "groups" -> ids("SELECT id::text FROM project_group ORDER BY theme");
-            case "projects" -> ids("SELECT id::text FROM project ORDER BY reference");
-            case "people" -> ids("SELECT id::text FROM person ORDER BY username");
-            case "documents" -> ids("SELECT id::text FROM document ORDER BY uploaded_at");
             case "tasks" -> ids("SELECT id FROM inbox_task ORDER BY state DESC, id");
             case "forms" -> List.of("register-initiative", "vote-on-milestone", "nothing");
             case "audit" -> List.of("system", "nothing");
             case "models" -> ids("SELECT DISTINCT key_ FROM act_re_procdef");
             case "incidents" -> ids("SELECT id_ FROM act_ru_job WHERE retries_ = 0");
             case "mails" -> ids("SELECT id::text FROM notification_mail");
-            default -> List.of(UNKNOWN);
+            default -> types.inCollection(kind).map(this::records).orElse(List.of(UNKNOWN));
         };
+    }
+
+    /** In the order of the table, which is the same in every run, unlike that of random ids. */
+    private List<String> records(RecordType<?> type) {
+        List<String> ids = ids("SELECT id::text FROM " + type.table() + " GROUP BY id ORDER BY min(ctid)");
+        return ids.isEmpty() ? List.of(UNKNOWN) : ids;
     }
 
     private List<String> initiatives() {

@@ -3,7 +3,8 @@ package org.hito.assurance.analysis;
 import java.time.Duration;
 import java.util.List;
 import org.hito.audit.Difference;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.SearchCheck;
 import org.hito.dashboard.ListsBesideTrail;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ import org.springframework.stereotype.Component;
 
 /** Lists of clues begin with what was found once: whoever owns the database can take one out of them. */
 @Component
-class HiddenClues implements TrailedRecords, ListsBesideTrail {
+class HiddenClues implements RecordDeclaration, ListsBesideTrail {
 
     /** The rest is looked through once a day. */
     private static final Duration WHILE_WAITING = Duration.ofSeconds(5);
@@ -23,11 +24,12 @@ class HiddenClues implements TrailedRecords, ListsBesideTrail {
     }
 
     @Override
-    public List<Kind> kinds() {
-        return List.of();
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.withoutTable("red-flags")
+                        .checkedBy(this::others));
     }
 
-    @Override
     public List<Difference> others(@Nullable String page) {
         return page == null ? look.hidden().stream().map(SearchCheck::hidden).toList() : List.of();
     }

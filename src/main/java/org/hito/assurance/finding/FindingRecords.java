@@ -1,21 +1,30 @@
 package org.hito.assurance.finding;
 
+import static org.hito.audit.Comparison.AUTHOR;
+import static org.hito.audit.Comparison.STATUS;
+import static org.hito.audit.Comparison.UNTOLD;
+import static org.hito.audit.record.ReadRule.AUDITORS;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.hito.audit.AuditStream;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Rows;
 import org.hito.audit.ErasedWords;
-import org.hito.audit.TrailedRecords;
-import org.hito.audit.record.SummaryPages;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Summary;
 import org.hito.audit.record.TrailedRows;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds what auditors found, who answers it until when, and what was said to it. */
+/** Declares auditors' findings and the answers to them. */
 @Component
-class FindingRecords implements TrailedRecords, SummaryPages {
+class FindingRecords implements RecordDeclaration {
 
     private static final String FINDING = "finding";
     private static final String WRITTEN = "finding.written";
@@ -31,9 +40,28 @@ class FindingRecords implements TrailedRecords, SummaryPages {
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
         return List.of(
-                new Kind(
+                RecordType.of("finding", "finding")
+                        .parts("finding_step", "finding_handover")
+                        .events(
+                                "finding.answered",
+                                "finding.closed",
+                                "finding.handed-on",
+                                "finding.returned",
+                                "finding.review-taken",
+                                "finding.written")
+                        .processes(AUDITORS, "audit-finding")
+                        .page("/findings/{id}")
+                        .titledBy("title")
+                        .linkedBy("finding", 10, it -> people.require(Role.AUDITOR))
+                        .shownOn(this::summary)
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
                                 FINDING,
                                 Set.of(WRITTEN),
                                 List.of(FINDING),
@@ -46,7 +74,7 @@ class FindingRecords implements TrailedRecords, SummaryPages {
                                         """),
                                 FindingRecords::said)
                         .since(TEXT, WORDS, "setAt"),
-                new Kind(
+                new Comparison(
                                 FINDING,
                                 Set.of("finding.answered", "finding.returned", "finding.closed"),
                                 List.of(FINDING),
@@ -58,7 +86,7 @@ class FindingRecords implements TrailedRecords, SummaryPages {
                                         """),
                                 FindingRecords::said)
                         .since(WORDS, "givenAt"),
-                new Kind(
+                new Comparison(
                         FINDING,
                         Set.of("finding.handed-on"),
                         List.of(FINDING),
@@ -68,7 +96,7 @@ class FindingRecords implements TrailedRecords, SummaryPages {
                                 """
                                 SELECT finding, owner AS person, due, given_by AS actor, at AS "givenAt" FROM finding_handover
                                 """)),
-                new Kind(
+                new Comparison(
                         FINDING,
                         Set.of(WRITTEN, "finding.answered", "finding.returned", "finding.closed"),
                         List.of(FINDING),
@@ -91,8 +119,7 @@ class FindingRecords implements TrailedRecords, SummaryPages {
     }
 
     /** Others see only their own, and would be told of what they do not see. */
-    @Override
-    public Optional<Summary> summary(String page) {
+    private Optional<Summary> summary(String page) {
         return page.equals("/findings") && people.current().has(Role.AUDITOR)
                 ? Optional.of(new Summary(AuditStream.SYSTEM, Set.of(FINDING)))
                 : Optional.empty();

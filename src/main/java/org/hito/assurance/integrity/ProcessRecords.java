@@ -15,8 +15,9 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.History.Place;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.TrailedRecords;
-import org.hito.audit.record.SummaryPages;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Summary;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.Ids;
@@ -29,7 +30,7 @@ import org.springframework.stereotype.Component;
 
 /** Reports mismatches of the process history as differences, on the diagram and times pages that show the affected steps. */
 @Component
-public class ProcessRecords implements TrailedRecords, SummaryPages {
+public class ProcessRecords implements RecordDeclaration {
 
     private static final String ALL_TIMES = "/audit/times";
     private static final String ROOT = "root";
@@ -73,6 +74,15 @@ public class ProcessRecords implements TrailedRecords, SummaryPages {
         this.jdbc = jdbc;
     }
 
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.withoutTable("process")
+                        .checkedBy(this::others)
+                        .rechecks(this::comparesAgain)
+                        .shownOn(this::summary));
+    }
+
     /** The page that shows the times of all steps of an initiative. */
     static String timesOf(UUID initiative) {
         return "/initiatives/" + initiative + "/diagram/times";
@@ -89,25 +99,17 @@ public class ProcessRecords implements TrailedRecords, SummaryPages {
                 .orElse(null);
     }
 
-    @Override
-    public List<Kind> kinds() {
-        return List.of();
-    }
-
-    @Override
-    public List<Difference> others(@Nullable String page) {
+    private List<Difference> others(@Nullable String page) {
         return page == null
                 ? differences(history.all())
                 : Page.of(page).map(this::compare).orElse(List.of());
     }
 
-    @Override
-    public boolean comparesAgain(String page, Difference known) {
+    private boolean comparesAgain(String page, Difference known) {
         return Page.of(page).filter(it -> it.shows(known)).isPresent();
     }
 
-    @Override
-    public Optional<Summary> summary(String page) {
+    private Optional<Summary> summary(String page) {
         return page.startsWith(ALL_TIMES)
                 ? Optional.of(new Summary(Set.of(), Difference.PROCESS_KINDS, it -> true, false))
                 : Page.of(page).map(it -> new Summary(Set.of(), Difference.PROCESS_KINDS, it::shows, false));

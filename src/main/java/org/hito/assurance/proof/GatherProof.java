@@ -9,12 +9,12 @@ import java.util.Objects;
 import java.util.SortedSet;
 import java.util.function.Predicate;
 import org.hito.audit.AuditStream;
+import org.hito.audit.Comparison;
 import org.hito.audit.EraseValues;
 import org.hito.audit.HashedEntries;
 import org.hito.audit.HeldRecords;
 import org.hito.audit.HeldValue;
 import org.hito.audit.HistoryEntry;
-import org.hito.audit.TrailedRecords.Kind;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -74,7 +74,7 @@ class GatherProof {
                 read(AuditStream.MODELS, sealing);
             }
             List<HeldValue> held = new ArrayList<>();
-            Predicate<Kind> kinds =
+            Predicate<Comparison> kinds =
                     it -> !it.name().equals(FILE) && scope.kinds().test(it);
             records.each(scope.streams().keySet(), kinds, it -> {
                 AuditStream stream = new AuditStream(it.stream());

@@ -5,9 +5,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.hito.audit.AuditStream;
+import org.hito.audit.Comparison;
 import org.hito.audit.HeldValue;
 import org.hito.audit.HistoryEntry;
-import org.hito.audit.TrailedRecords.Kind;
 import org.hito.council.round.Round;
 import org.hito.creation.dossier.Submission;
 
@@ -28,7 +28,7 @@ record Scope(
         String name,
         String file,
         SortedMap<AuditStream, Predicate<HistoryEntry>> streams,
-        Predicate<Kind> kinds,
+        Predicate<Comparison> kinds,
         Predicate<HeldValue> records,
         Predicate<String> files,
         List<Round> rounds,

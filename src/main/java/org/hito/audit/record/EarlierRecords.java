@@ -20,9 +20,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.hito.audit.AuditStream;
+import org.hito.audit.Comparison;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.TrailedRecords;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.past.Past;
 import org.jspecify.annotations.Nullable;
@@ -168,7 +168,7 @@ public class EarlierRecords {
 
     /** Files never change in their rows, and are hashed whenever they are handed out. */
     private List<Difference> as(Instant moment) {
-        return as(moment, () -> records.differences(it -> !it.fields().contains(TrailedRecords.EVIDENCE)));
+        return as(moment, () -> records.differences(it -> !it.fields().contains(Comparison.EVIDENCE)));
     }
 
     private List<Difference> as(Instant moment, Supplier<List<Difference>> compared) {

@@ -17,7 +17,6 @@ import org.hito.audit.Trail;
 import org.hito.audit.TrailAlarm;
 import org.hito.audit.TrailEntry;
 import org.hito.audit.TrailVerifier.Flaw;
-import org.hito.audit.TrailedRecords;
 import org.hito.audit.WholeLooks;
 import org.hito.platform.RegularWork;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
  * was hidden is told first, and put right from the entries afterwards.
  */
 @Component
-public class SearchCheck implements TrailedRecords {
+public class SearchCheck implements RecordDeclaration {
 
     private static final String MENDED = "audit.search-mended";
     private static final String ENTRIES = "entries";
@@ -89,6 +88,14 @@ public class SearchCheck implements TrailedRecords {
         this.json = json;
     }
 
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.withoutTable("audit-search")
+                        .events("audit.search-mended")
+                        .checkedBy(this::others));
+    }
+
     /**
      * @param missing whether nothing is there that it could be found by
      * @param told whether there is such an entry at all
@@ -119,13 +126,7 @@ public class SearchCheck implements TrailedRecords {
     /** @param written the last transaction that all can see */
     private record Now(long seen, long written) {}
 
-    @Override
-    public List<Kind> kinds() {
-        return List.of();
-    }
-
-    @Override
-    public List<Difference> others(@Nullable String page) {
+    private List<Difference> others(@Nullable String page) {
         return page == null
                 ? wrong().stream().map(it -> differs(it.place, it.told)).toList()
                 : List.of();

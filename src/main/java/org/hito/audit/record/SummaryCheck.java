@@ -11,26 +11,27 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.record.SummaryPages.Summary;
-import org.springframework.beans.factory.ObjectProvider;
+import org.hito.audit.record.Summary;
 import org.springframework.stereotype.Component;
 
 /** Which differences belong on a page that sums something up. */
 @Component
 public class SummaryCheck {
 
-    private final ObjectProvider<SummaryPages> pages;
+    private final RecordsOnPages pages;
     private final RecordCheck records;
+    private final FilesOnPages files;
 
-    SummaryCheck(ObjectProvider<SummaryPages> pages, RecordCheck records) {
+    SummaryCheck(RecordsOnPages pages, RecordCheck records, FilesOnPages files) {
         this.pages = pages;
         this.records = records;
+        this.files = files;
     }
 
     /** Of those that were found already. */
     public Predicate<Difference> shownOn(String page) {
         List<Summary> all = summaries(page);
-        return it -> all.stream().anyMatch(summary -> summary.tells(it));
+        return it -> all.stream().anyMatch(summary -> summary.covers(it));
     }
 
     /** Compares what the page shows: all that the same histories tell of in one go. */
@@ -42,7 +43,7 @@ public class SummaryCheck {
                 .entrySet()
                 .stream()
                 .flatMap(it -> records.in(it.getKey(), it.getValue()).stream())
-                .filter(it -> compared.stream().anyMatch(summary -> summary.tells(it)));
+                .filter(it -> compared.stream().anyMatch(summary -> summary.covers(it)));
         return Stream.concat(together, all.stream().flatMap(it -> listed(it).stream()))
                 .toList();
     }
@@ -55,6 +56,6 @@ public class SummaryCheck {
     }
 
     private List<Summary> summaries(String page) {
-        return pages.stream().flatMap(it -> it.summaries(page).stream()).toList();
+        return Stream.concat(pages.on(page).stream(), files.on(page).stream()).toList();
     }
 }

@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.hito.audit.AuditStream;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Row;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
-import org.hito.audit.TrailedRecords;
 import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -21,7 +23,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * rows of earlier days are kept is told as well: days before that are compared with nothing.
  */
 @Component
-class TellEarlierFacts implements SmartLifecycle, TrailedRecords {
+class TellEarlierFacts implements RecordDeclaration, SmartLifecycle {
 
     private static final String TOLD = "audit.earlier-facts-told";
     private static final String SINCE = "since";
@@ -38,6 +40,14 @@ class TellEarlierFacts implements SmartLifecycle, TrailedRecords {
         this.trail = trail;
         this.jdbc = jdbc;
         this.transaction = transaction;
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.withoutTable("earlier-days")
+                        .events("audit.earlier-facts-told")
+                        .comparedBy(this::comparisons));
     }
 
     /** Before pages are served. */
@@ -81,11 +91,10 @@ class TellEarlierFacts implements SmartLifecycle, TrailedRecords {
                 .orElse(null);
     }
 
-    @Override
-    public List<Kind> kinds() {
+    private List<Comparison> comparisons() {
         return PastMoment.read() != null
                 ? List.of()
-                : List.of(new Kind(
+                : List.of(new Comparison(
                         "earlier-days",
                         Set.of(TOLD),
                         List.of(),

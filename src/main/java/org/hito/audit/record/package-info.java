@@ -1,4 +1,4 @@
-/** How modules find the records that the trail tells of as well, and what those said on earlier days. */
+/** Record types: how features declare their records, and the code that compares, links and titles records from those declarations. */
 @NamedInterface("record")
 @NullMarked
 package org.hito.audit.record;

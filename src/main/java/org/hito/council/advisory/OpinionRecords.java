@@ -1,18 +1,28 @@
 package org.hito.council.advisory;
 
+import static org.hito.audit.Comparison.AUTHOR;
+import static org.hito.audit.Comparison.EVIDENCE;
+import static org.hito.audit.record.ReadRule.READERS;
+import static org.hito.audit.record.RetentionClass.DECISIONS;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.hito.council.item.OwnPapers;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds what advisers were asked and said, and how that ended. */
+/** Declares requests for the opinion of advisers, and the opinions given. */
 @Component
-class OpinionRecords implements TrailedRecords {
+class OpinionRecords implements RecordDeclaration {
 
     private static final String PAGE = "/opinions/{id}";
     private static final String OPINION = "opinion";
@@ -27,15 +37,39 @@ class OpinionRecords implements TrailedRecords {
     private static final String PAPERS = "papers";
 
     private final TrailedRows rows;
+    private final Consultations consultations;
 
-    OpinionRecords(TrailedRows rows) {
+    OpinionRecords(TrailedRows rows, Consultations consultations) {
         this.rows = rows;
+        this.consultations = consultations;
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
         return List.of(
-                new Kind(
+                RecordType.of("opinion-request", "council_opinion_request")
+                        .parts("council_opinion")
+                        .readableBy(READERS)
+                        .events(
+                                "council.consultation-closed-without",
+                                "council.consultation-closed",
+                                "council.consultation-deadline-moved",
+                                "council.opinion-given",
+                                "council.opinions-asked")
+                        .processes(READERS, "advisory-opinion")
+                        .retainedAs(DECISIONS)
+                        .ownedBy("initiative")
+                        .page("/opinions/{id}")
+                        .titledBy("title")
+                        .linkedBy("request", 40, consultations::visible)
+                        .shownOn(PageContent.compared("/opinions/{id}", "SELECT 'initiative:' || initiative, id::text FROM council_opinion_request WHERE id = :id"))
+                        .shownOn(PageContent.initiative("/initiatives/{id}", "opinion"))
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
                                 OPINION,
                                 Set.of("council.opinion-given"),
                                 List.of(REQUEST, "seat"),
@@ -49,7 +83,7 @@ class OpinionRecords implements TrailedRecords {
                                         WHERE o.opinion IS NOT NULL OR o.grounds IS NOT NULL OR o.given_at IS NOT NULL
                                         """))
                         .since("givenAt", "post"),
-                new Kind(
+                new Comparison(
                         CONSULTATION,
                         Set.of(ASKED),
                         List.of(REQUEST),
@@ -61,7 +95,7 @@ class OpinionRecords implements TrailedRecords {
                                   FROM council_opinion o WHERE o.request = r.id) AS "advisers:json" FROM council_opinion_request r
                                 """),
                         (event, value) -> sorted(value)),
-                new Kind(
+                new Comparison(
                                 CONSULTATION,
                                 Set.of(ASKED),
                                 List.of(REQUEST),
@@ -75,7 +109,7 @@ class OpinionRecords implements TrailedRecords {
                                         """,
                                         OpinionRecords::given))
                         .since(ASKED_AT, PAPERS),
-                new Kind(
+                new Comparison(
                                 CONSULTATION,
                                 Set.of(ASKED),
                                 List.of(REQUEST),
@@ -89,7 +123,7 @@ class OpinionRecords implements TrailedRecords {
                                           FROM council_opinion o WHERE o.request = r.id) AS "posts:json" FROM council_opinion_request r
                                         """))
                         .since(INSTITUTIONS, POSTS),
-                new Kind(
+                new Comparison(
                                 CONSULTATION,
                                 Set.of(ASKED, "council.consultation-deadline-moved"),
                                 List.of(REQUEST),
@@ -97,7 +131,7 @@ class OpinionRecords implements TrailedRecords {
                                 Match.COPY,
                                 of("SELECT id AS request, initiative, deadline FROM council_opinion_request"))
                         .since(DEADLINE),
-                new Kind(
+                new Comparison(
                                 CONSULTATION,
                                 Set.of("council.consultation-closed", "council.consultation-closed-without"),
                                 List.of(REQUEST),
@@ -109,7 +143,7 @@ class OpinionRecords implements TrailedRecords {
                                         FROM council_opinion_request WHERE closed_at IS NOT NULL
                                         """))
                         .since("closedAt"),
-                new Kind(
+                new Comparison(
                         CONSULTATION,
                         Set.of("council.consultation-closed", "council.consultation-closed-without"),
                         List.of(REQUEST),

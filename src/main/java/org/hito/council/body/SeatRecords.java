@@ -1,14 +1,30 @@
 package org.hito.council.body;
 
+import static org.hito.audit.Comparison.UNTOLD;
+import static org.hito.audit.record.ReadRule.READERS;
+import static org.hito.audit.record.RetentionClass.DECISIONS;
+
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import org.hito.audit.TrailedRecords;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.PagePath;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Summary;
 import org.hito.audit.record.TrailedRows;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds what bodies are called, whose seats are, and by which rule a body decides. */
+/** Declares bodies with their seats and voting rules. */
 @Component
-class SeatRecords implements TrailedRecords {
+class SeatRecords implements RecordDeclaration {
 
     private static final String SEAT = "seat";
     private static final String INSTITUTION = "institution";
@@ -18,17 +34,64 @@ class SeatRecords implements TrailedRecords {
     private static final String UNTIL = "until";
     private static final String ADVISED = "advisedInitiative";
 
-    private final TrailedRows rows;
+    private static final PagePath PERSON_PAGE = new PagePath("/people/{id}");
 
-    SeatRecords(TrailedRows rows) {
+    private final TrailedRows rows;
+    private final Bodies bodies;
+    private final JdbcClient jdbc;
+
+    SeatRecords(TrailedRows rows, Bodies bodies, JdbcClient jdbc) {
         this.rows = rows;
+        this.bodies = bodies;
+        this.jdbc = jdbc;
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("body", "council_body")
+                        .parts("council_chair", "council_rule", "council_seat", "council_substitute", "council_tenure")
+                        .readableBy(READERS)
+                        .events(
+                                "council.body-added",
+                                "council.body-named",
+                                "council.chair-elected",
+                                "council.rule-changed",
+                                "council.seat-added",
+                                "council.seat-given",
+                                "council.seat-taken",
+                                "council.substitute-given",
+                                "council.substitute-taken")
+                        .retainedAs(DECISIONS)
+                        .page("/bodies/{id}")
+                        .linkedBy("body", 180, bodies::get)
+                        .shownOn(PageContent.list("/bodies", "body", "seat"))
+                        .shownOn(PageContent.list("/people", "seat"))
+                        .shownOn(PageContent.known("/bodies/{id}/members", "SELECT '/bodies/' || :id", "seat"))
+                        .shownOn(this::seatsOfPerson)
+                        .comparedBy(this::comparisons));
+    }
+
+    /** The seats that the table or the audit log gives to the person. */
+    private Optional<Summary> seatsOfPerson(String page) {
+        return PERSON_PAGE
+                .thing(page)
+                .map(UUID::toString)
+                .map(person -> new Summary(
+                        streamsOfBodies(), Set.of(SEAT), it -> person.equals(it.trail()) || person.equals(it.table()), true));
+    }
+
+    /** Includes the stream of a body that was deleted from its table. */
+    private Set<AuditStream> streamsOfBodies() {
+        return jdbc.sql("SELECT 'body:' || id FROM council_body UNION SELECT name FROM audit_stream WHERE starts_with(name, 'body:')")
+                .query((row, n) -> new AuditStream(row.getString(1)))
+                .set();
+    }
+
+    private List<Comparison> comparisons() {
         return List.of(
                 // later entries repeat what the table said by then, so that only the first proves anything
-                new Kind(
+                new Comparison(
                                 SEAT,
                                 Set.of("council.seat-added"),
                                 List.of(SEAT),
@@ -37,7 +100,7 @@ class SeatRecords implements TrailedRecords {
                                 ofBody(
                                         "SELECT id AS seat, body, institution, sector, position, firm FROM council_seat"))
                         .since("firm"),
-                new Kind(
+                new Comparison(
                                 SEAT,
                                 Set.of(GIVEN),
                                 List.of(SEAT, "since"),
@@ -47,7 +110,7 @@ class SeatRecords implements TrailedRecords {
                                         "SELECT t.seat, t.since, t.post, s.body FROM council_tenure t JOIN council_seat s ON s.id = t.seat"))
                         .since("post"),
                 // of each version, as it was made
-                new Kind(
+                new Comparison(
                                 RULE,
                                 Set.of("council.body-added", "council.rule-changed"),
                                 List.of("body", "version"),
@@ -56,7 +119,7 @@ class SeatRecords implements TrailedRecords {
                                 ofBody("SELECT body, version, holds_from AS \"from\" FROM council_rule"))
                         .since("from"),
                 // one that ended before it began is taken back altogether
-                new Kind(
+                new Comparison(
                                 SEAT,
                                 Set.of(GIVEN, TAKEN),
                                 List.of(SEAT, "since"),
@@ -68,7 +131,7 @@ class SeatRecords implements TrailedRecords {
                                         FROM council_tenure t JOIN council_seat s ON s.id = t.seat
                                         """))
                         .since("tenure"),
-                new Kind(
+                new Comparison(
                         SEAT,
                         Set.of("council.substitute-given"),
                         List.of(SEAT, "since"),
@@ -79,7 +142,7 @@ class SeatRecords implements TrailedRecords {
                                 SELECT u.seat, u.since, u.person AS substitute, s.body
                                 FROM council_substitute u JOIN council_seat s ON s.id = u.seat
                                 """)),
-                new Kind(
+                new Comparison(
                                 SEAT,
                                 Set.of("council.substitute-given", "council.substitute-taken"),
                                 List.of(SEAT, "since"),
@@ -92,7 +155,7 @@ class SeatRecords implements TrailedRecords {
                                         """))
                         .since("standIn", "standInUntil"),
                 // the last day of each: without it somebody who left would sit there again
-                new Kind(
+                new Comparison(
                                 SEAT,
                                 Set.of(GIVEN, TAKEN),
                                 List.of(SEAT, "since"),
@@ -106,14 +169,14 @@ class SeatRecords implements TrailedRecords {
                         .since(UNTIL),
                 tenures(GIVEN, "since"),
                 tenures(TAKEN, UNTIL),
-                new Kind(
+                new Comparison(
                         SEAT,
                         Set.of("council.chair-elected"),
                         List.of("body", SEAT),
                         List.of("since", "round"),
                         Match.EACH,
                         ofBody("SELECT body, seat, since, round FROM council_chair WHERE round IS NOT NULL")),
-                new Kind(
+                new Comparison(
                                 "body",
                                 Set.of("council.body-added"),
                                 List.of("body"),
@@ -121,7 +184,7 @@ class SeatRecords implements TrailedRecords {
                                 Match.LAST,
                                 ofBody("SELECT id AS body, name, kind FROM council_body"))
                         .since("name", "kind"),
-                new Kind(
+                new Comparison(
                                 "body",
                                 Set.of("council.body-added"),
                                 List.of("body"),
@@ -130,7 +193,7 @@ class SeatRecords implements TrailedRecords {
                                 ofBody("SELECT id AS body, initiative AS \"" + ADVISED + "\" FROM council_body"),
                                 Reading.named("initiative"))
                         .since(ADVISED),
-                new Kind(
+                new Comparison(
                                 RULE,
                                 Set.of("council.body-added", "council.rule-changed"),
                                 List.of("body"),
@@ -149,8 +212,8 @@ class SeatRecords implements TrailedRecords {
      *
      * @param end which of its days: the first or the last
      */
-    private Kind tenures(String event, String end) {
-        return new Kind(
+    private Comparison tenures(String event, String end) {
+        return new Comparison(
                 SEAT,
                 Set.of(event),
                 List.of(SEAT),

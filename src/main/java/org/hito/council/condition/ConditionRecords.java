@@ -1,17 +1,31 @@
 package org.hito.council.condition;
 
+import static org.hito.audit.Comparison.AUTHOR;
+import static org.hito.audit.Comparison.STATUS;
+import static org.hito.audit.Comparison.UNTOLD;
+import static org.hito.audit.record.ReadRule.TEAM;
+import static org.hito.audit.record.ReadRule.UNLESS_RECUSED;
+import static org.hito.audit.record.RetentionClass.DECISIONS;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.PageFiles;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds how conditions stand: the last entry that moved one tells it by what it is. */
+/** Declares the conditions of decisions. The latest event of a condition gives its status. */
 @Component
-class ConditionRecords implements TrailedRecords {
+class ConditionRecords implements RecordDeclaration {
 
     private static final String CONDITION = "condition";
     private static final String SET = "council.condition-set";
@@ -81,15 +95,70 @@ class ConditionRecords implements TrailedRecords {
             "council.condition-moved");
 
     private final TrailedRows rows;
+    private final ConditionList conditions;
 
-    ConditionRecords(TrailedRows rows) {
+    ConditionRecords(TrailedRows rows, ConditionList conditions) {
         this.rows = rows;
+        this.conditions = conditions;
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
         return List.of(
-                new Kind(
+                RecordType.of("condition", "council_condition")
+                        .parts("council_condition_motion")
+                        .readableBy(UNLESS_RECUSED)
+                        .events(
+                                "council.condition-dropped",
+                                "council.condition-extended-by-body",
+                                "council.condition-extended",
+                                "council.condition-handed-on",
+                                "council.condition-lapsed",
+                                "council.condition-met-late",
+                                "council.condition-met",
+                                "council.condition-moved",
+                                "council.condition-overtaken",
+                                "council.condition-reminded",
+                                "council.condition-sent-back",
+                                "council.condition-set",
+                                "council.condition-shown",
+                                "council.condition-time-asked",
+                                "council.condition-waived-by-body",
+                                "council.condition-waived",
+                                "council.condition-waiver-asked")
+                        .processes(TEAM, "condition-follow-up")
+                        .retainedAs(DECISIONS)
+                        .ownedBy("(SELECT initiative FROM council_item WHERE id = it.item)")
+                        .page("/conditions/{id}")
+                        .titledBy("text")
+                        .linkedBy("condition", 20, conditions::visible)
+                        .files(PageFiles.of("/conditions/{id}", """
+                                SELECT c.id, i.initiative, c.evidence AS files FROM council_condition c JOIN council_item i ON i.id = c.item
+                                """))
+                        .files(PageFiles.onPage("/tasks/{task}", """
+                                SELECT c.evidence FROM inbox_task t JOIN council_condition c ON c.id::text = t.business_key WHERE t.id = :task
+                                """))
+                        .shownOn(PageContent.initiative("/initiatives/{id}", "condition"))
+                        .shownOn(PageContent.initiative("/initiatives/{id}/council", "condition"))
+                        .shownOn(PageContent.list("/conditions", "condition"))
+                        .shownOn(PageContent.list("/decisions", "condition"))
+                        .shownOn(PageContent.compared("/rounds/{id}", """
+                                SELECT coalesce('initiative:' || i.initiative, 'body:' || i.body), '/conditions/' || c.id
+                                FROM council_round r JOIN council_item i ON i.id = r.item JOIN council_condition c ON c.round = r.id WHERE r.id = :id
+                                """, "condition"))
+                        .shownOn(PageContent.compared("/projects/{id}", """
+                                SELECT 'initiative:' || i.initiative, '/conditions/' || c.id
+                                FROM council_item i JOIN council_condition c ON c.item = i.id WHERE i.project = :id
+                                """, "condition"))
+                        .shownOn(PageContent.known("/bodies/{id}", """
+                                SELECT '/conditions/' || c.id FROM council_condition c JOIN council_item i ON i.id = c.item WHERE i.body = :id
+                                """, "condition"))
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
                         CONDITION,
                         MOVED.keySet(),
                         NAMED,
@@ -97,7 +166,7 @@ class ConditionRecords implements TrailedRecords {
                         Match.LAST,
                         conditions("CASE c.status WHEN 'LAPSED' THEN 'OPEN' ELSE c.status END AS status"),
                         (event, value) -> String.valueOf(MOVED.get(event))),
-                new Kind(
+                new Comparison(
                         CONDITION,
                         TIME.keySet(),
                         NAMED,
@@ -109,7 +178,7 @@ class ConditionRecords implements TrailedRecords {
                                   ELSE 'OPEN' END AS status"""),
                         (event, value) -> String.valueOf(TIME.get(event))),
                 // its question is that of the round that set it, which the entry names
-                new Kind(
+                new Comparison(
                                 CONDITION,
                                 Set.of(SET),
                                 NAMED,
@@ -120,8 +189,8 @@ class ConditionRecords implements TrailedRecords {
                                 (SELECT r.id FROM council_round r WHERE r.item = c.item ORDER BY r.id = c.round DESC, r.number DESC LIMIT 1) AS decision"""),
                                 Reading.named("round"))
                         .since("decision"),
-                new Kind(CONDITION, DATED, NAMED, List.of("due"), Match.LAST, conditions("c.due")),
-                new Kind(
+                new Comparison(CONDITION, DATED, NAMED, List.of("due"), Match.LAST, conditions("c.due")),
+                new Comparison(
                                 CONDITION,
                                 Set.of("council.condition-shown"),
                                 List.of(CONDITION),
@@ -134,7 +203,7 @@ class ConditionRecords implements TrailedRecords {
                                         """))
                         .since(SHOWN.toArray(String[]::new))
                         .alwaysEntered(),
-                new Kind(
+                new Comparison(
                                 CONDITION,
                                 Set.of("council.condition-shown"),
                                 List.of(CONDITION),
@@ -143,7 +212,7 @@ class ConditionRecords implements TrailedRecords {
                                 conditions("c.shown_by AS actor"))
                         .since(AUTHOR)
                         .alwaysEntered(),
-                new Kind(
+                new Comparison(
                                 CONDITION,
                                 SETTLED,
                                 List.of(CONDITION),
@@ -153,7 +222,7 @@ class ConditionRecords implements TrailedRecords {
                                 (event, person) -> BY_PERSON.contains(event) ? person : null)
                         .since(AUTHOR)
                         .alwaysEntered(),
-                new Kind(
+                new Comparison(
                                 CONDITION,
                                 Set.of(SET),
                                 NAMED,
@@ -161,7 +230,7 @@ class ConditionRecords implements TrailedRecords {
                                 Match.LAST,
                                 conditions("c.set_at AS \"setAt\""))
                         .since("setAt"),
-                new Kind(
+                new Comparison(
                                 CONDITION,
                                 Set.of(SET, "council.condition-handed-on"),
                                 NAMED,
@@ -169,7 +238,7 @@ class ConditionRecords implements TrailedRecords {
                                 Match.COPY,
                                 conditions("c.owner"))
                         .since("owner"),
-                new Kind(
+                new Comparison(
                                 CONDITION,
                                 REASONED,
                                 List.of(CONDITION),
@@ -179,7 +248,7 @@ class ConditionRecords implements TrailedRecords {
                                 (event, grounds) -> grounds == null ? UNTOLD : grounds)
                         .since("grounds")
                         .alwaysEntered(),
-                new Kind(
+                new Comparison(
                                 CONDITION,
                                 Set.of(SET, "council.condition-extended"),
                                 NAMED,
@@ -191,7 +260,7 @@ class ConditionRecords implements TrailedRecords {
                         .since("extensions"),
                 settled(ENDED, "c.settled_at", " WHERE c.status <> 'OPEN'"),
                 // one that is open has come to no end, whatever was entered before
-                new Kind(
+                new Comparison(
                         CONDITION,
                         ENDED,
                         List.of(CONDITION),
@@ -203,8 +272,8 @@ class ConditionRecords implements TrailedRecords {
                 settled(Set.of(LAPSED), "c.lapsed_at", " WHERE c.lapsed_at IS NOT NULL"));
     }
 
-    private Kind settled(Set<String> events, String column, String which) {
-        return new Kind(
+    private Comparison settled(Set<String> events, String column, String which) {
+        return new Comparison(
                         CONDITION,
                         events,
                         List.of(CONDITION),

@@ -1,25 +1,45 @@
 package org.hito.council.decision;
 
-import static org.hito.audit.TrailedRecords.Match.COPY;
-import static org.hito.audit.TrailedRecords.Match.LAST;
+import static org.hito.audit.Comparison.Match.COPY;
+import static org.hito.audit.Comparison.Match.LAST;
+import static org.hito.audit.Comparison.NOTHING;
+import static org.hito.audit.Comparison.STATUS;
+import static org.hito.audit.Comparison.UNTOLD;
+import static org.hito.audit.record.ReadRule.AUDITORS;
+import static org.hito.audit.record.ReadRule.READERS;
+import static org.hito.audit.record.RetentionClass.DECISIONS;
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.HistoryEntry;
+import org.hito.audit.record.EntryLinks;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.ReadRule;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.hito.council.item.OwnPapers;
 import org.hito.council.round.Ballot.Way;
 import org.hito.council.round.CouncilTrail;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundAccess;
+import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStatus;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds what bodies were asked and decided: the question with its rule, ballots and resolutions. */
+/** Declares what bodies are asked and decide: items, voting rounds, ballots and resolutions. */
 @Component
-class CouncilRecords implements TrailedRecords {
+class CouncilRecords implements RecordDeclaration {
 
     /** How a ballot was given, by what its entry is. */
     private static final Map<String, Way> WAYS = Map.ofEntries(
@@ -114,18 +134,106 @@ class CouncilRecords implements TrailedRecords {
               WHERE f.put_off_to IS NOT NULL ORDER BY k.round, k.seat, f.number) kept ON kept.round = b.round AND kept.seat = b.seat
             """;
 
-    private final TrailedRows rows;
+    private static final String ROUNDS_OF_BODY =
+            """
+            SELECT '/rounds/' || r.id FROM council_round r JOIN council_item i ON i.id = r.item WHERE i.body = :id
+            """;
 
-    CouncilRecords(TrailedRows rows) {
+    private final TrailedRows rows;
+    private final RoundList roundList;
+    private final RoundAccess access;
+
+    CouncilRecords(TrailedRows rows, RoundList roundList, RoundAccess access) {
         this.rows = rows;
+        this.roundList = roundList;
+        this.access = access;
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("item", "council_item")
+                        .parts("council_review")
+                        .readableBy(READERS)
+                        .events(
+                                "council.item-submitted",
+                                "council.review-done",
+                                "council.review-due",
+                                "council.review-planned")
+                        .retainedAs(DECISIONS)
+                        .address("/items/{id}")
+                        .titledBy("title"),
+                RecordType.of("ballot", "council_ballot")
+                        .parts("council_phoned_vote", "council_sealed_vote")
+                        .readableBy(ReadRule.BALLOT)
+                        .events(
+                                "council.ballot-by-hand",
+                                "council.ballot-by-phone",
+                                "council.ballot-by-silence",
+                                "council.ballot-cast-for",
+                                "council.ballot-cast",
+                                "council.ballot-changed-for",
+                                "council.ballot-changed",
+                                "council.ballots-kept",
+                                "council.choice-by-hand",
+                                "council.choice-cast",
+                                "council.choice-changed",
+                                "council.secret-ballot-cast",
+                                "council.vote-phoned-objected",
+                                "council.vote-phoned")
+                        .retainedAs(DECISIONS),
+                RecordType.of("round", "council_round")
+                        .parts("council_vote_asked")
+                        .readableBy(READERS)
+                        .events(
+                                "council.consent-asked",
+                                "council.consent-refused",
+                                "council.deadline-moved",
+                                "council.deadline-set",
+                                "council.decision-reopened",
+                                "council.open-vote-asked",
+                                "council.question-taken-back",
+                                "council.round-adjourned",
+                                "council.round-called-again",
+                                "council.round-closed",
+                                "council.round-lapsed",
+                                "council.round-opened",
+                                "council.round-resumed",
+                                "council.round-withdrawn",
+                                "council.round-without-quorum",
+                                "council.secret-vote-asked",
+                                "council.secret-votes-unreadable")
+                        .events(AUDITORS, "council.decisions-exported")
+                        .processes(READERS, "council-approval")
+                        .retainedAs(DECISIONS)
+                        .ownedBy("(SELECT initiative FROM council_item WHERE id = it.item)")
+                        .page("/rounds/{id}")
+                        .page("/decisions/{id}")
+                        .listedOn("/initiatives/{id}/council")
+                        .linkedBy(this::roundOf, 30, access::visible)
+                        .shownOn(PageContent.compared("/rounds/{id}", """
+                                SELECT coalesce('initiative:' || i.initiative, 'body:' || i.body), i.id::text
+                                FROM council_round r JOIN council_item i ON i.id = r.item WHERE r.id = :id
+                                """))
+                        .shownOn(PageContent.initiative("/initiatives/{id}", "resolution"))
+                        .shownOn(PageContent.initiative("/initiatives/{id}/council", "resolution"))
+                        .shownOn(PageContent.list("/decisions", "resolution", "ballot"))
+                        .shownOn(PageContent.known("/bodies/{id}", ROUNDS_OF_BODY, "resolution"))
+                        .shownOn(PageContent.known("/bodies/{id}/members", ROUNDS_OF_BODY, "ballot", "recusal"))
+                        .comparedBy(this::comparisons));
+    }
+
+    /** An entry that names only an item links to the item's latest round. */
+    private Optional<UUID> roundOf(HistoryEntry entry) {
+        return EntryLinks.id(entry, "round")
+                .or(() -> EntryLinks.id(entry, "item").flatMap(roundList::last).map(Round::id));
+    }
+
+    private List<Comparison> comparisons() {
         return List.of(
                 ballots(CouncilTrail.CAST, SAID, LAST, cast("i.choice IS NULL")),
                 ballots(CouncilTrail.CAST, SAID, COPY, kept("i.choice IS NULL")),
-                new Kind(
+                new Comparison(
                         BALLOT,
                         WAYS.keySet(),
                         SEAT_OF_ROUND,
@@ -135,7 +243,7 @@ class CouncilRecords implements TrailedRecords {
                         (event, value) -> String.valueOf(WAYS.get(event))),
                 ballots(CouncilTrail.CHOSEN, MARKED, LAST, cast("i.choice IS NOT NULL")),
                 ballots(CouncilTrail.CHOSEN, MARKED, COPY, kept("i.choice IS NOT NULL")),
-                new Kind(
+                new Comparison(
                         "withdrawn-ballot",
                         Set.of("council.recusal-declared", "council.recusal-of-director", "council.recusal-upheld"),
                         SEAT_OF_ROUND,
@@ -143,7 +251,7 @@ class CouncilRecords implements TrailedRecords {
                         LAST,
                         ofRound("SELECT b.round, " + BALLOTS + " WHERE b.vote IS NOT NULL", CouncilRecords::withdrawn)),
                 // of a secret vote the tables know who cast a ballot
-                new Kind(
+                new Comparison(
                                 BALLOT,
                                 Set.of(CouncilTrail.SECRET),
                                 SEAT_OF_ROUND,
@@ -152,7 +260,7 @@ class CouncilRecords implements TrailedRecords {
                                 ofRound("SELECT b.round, b.person, " + BALLOTS + " WHERE b.vote IS NULL"))
                         .since("castAt"),
                 // and what was voted, by nobody, so that its count can be done again
-                new Kind(
+                new Comparison(
                         "secret-votes",
                         CLOSED,
                         List.of(ROUND),
@@ -165,7 +273,7 @@ class CouncilRecords implements TrailedRecords {
                                 """
                                         + OF_ROUND
                                         + "WHERE r.secret_votes IS NOT NULL OR r.secret_grounds IS NOT NULL")),
-                new Kind(
+                new Comparison(
                         RESOLUTION,
                         CLOSED,
                         List.of(ROUND),
@@ -178,7 +286,7 @@ class CouncilRecords implements TrailedRecords {
                                 """
                                         + OF_ROUND,
                                 CouncilRecords::counted)),
-                new Kind(
+                new Comparison(
                                 RESOLUTION,
                                 CLOSED,
                                 List.of(ROUND),
@@ -189,7 +297,7 @@ class CouncilRecords implements TrailedRecords {
                                                 + OF_ROUND + "WHERE r.status = 'CLOSED'",
                                         CouncilRecords::besideCounts))
                         .since(COUNTED),
-                new Kind(
+                new Comparison(
                                 RESOLUTION,
                                 Set.of("council.round-resumed"),
                                 List.of(ROUND),
@@ -199,7 +307,7 @@ class CouncilRecords implements TrailedRecords {
                                         + OF_ROUND))
                         .since(RESUMED)
                         .alwaysEntered(),
-                new Kind(
+                new Comparison(
                         RESOLUTION,
                         ENDED.keySet(),
                         List.of(ROUND),
@@ -207,7 +315,7 @@ class CouncilRecords implements TrailedRecords {
                         LAST,
                         ofRound("SELECT r.id AS round, r.status, i.initiative, i.body" + OF_ROUND),
                         (event, value) -> String.valueOf(ENDED.get(event))),
-                new Kind(
+                new Comparison(
                                 RESOLUTION,
                                 ENDED.keySet(),
                                 List.of(ROUND),
@@ -221,7 +329,7 @@ class CouncilRecords implements TrailedRecords {
                                 (event, end) -> end != null ? end : event.equals(OPENED) ? NOTHING : UNTOLD)
                         .since("closedAt", "endedBy"),
                 // one that was put off to a session names the moment of it, which may change
-                new Kind(
+                new Comparison(
                         RESOLUTION,
                         ENDED.keySet(),
                         List.of(ROUND),
@@ -229,7 +337,7 @@ class CouncilRecords implements TrailedRecords {
                         COPY,
                         ofRound("SELECT r.id AS round, r.grounds, i.initiative, i.body" + OF_ROUND
                                 + "WHERE r.put_off_to IS NULL OR r.status <> 'HELD' OR NOT " + MOVED)),
-                new Kind(
+                new Comparison(
                         "question",
                         Set.of(OPENED),
                         List.of(ROUND),
@@ -241,7 +349,7 @@ class CouncilRecords implements TrailedRecords {
                                   i.initiative, i.body
                                 """
                                         + OF_ROUND)),
-                new Kind(
+                new Comparison(
                         "question",
                         Set.of(OPENED),
                         List.of(ROUND),
@@ -253,7 +361,7 @@ class CouncilRecords implements TrailedRecords {
                                   r.second_call AS "secondCall", r.rule_version AS "ruleVersion", i.initiative, i.body
                                 """
                                         + OF_ROUND)),
-                new Kind(
+                new Comparison(
                         "question",
                         Set.of(OPENED),
                         List.of(ROUND),
@@ -262,7 +370,7 @@ class CouncilRecords implements TrailedRecords {
                         ofRound("SELECT r.id AS round, r.secret, i.initiative, i.body" + OF_ROUND),
                         (event, secret) -> secret == null ? false : secret),
                 // each round asks what the item says
-                new Kind(
+                new Comparison(
                         "question",
                         Set.of(OPENED),
                         List.of(ROUND),
@@ -273,7 +381,7 @@ class CouncilRecords implements TrailedRecords {
                                 SELECT r.id AS round, encode(sha256(convert_to(i.text, 'UTF8')), 'hex') AS "textHash", i.initiative, i.body
                                 """
                                         + OF_ROUND + "WHERE i.text <> r.text")),
-                new Kind(
+                new Comparison(
                         "question",
                         Set.of(OPENED, "council.deadline-set", "council.deadline-moved"),
                         List.of(ROUND),
@@ -281,7 +389,7 @@ class CouncilRecords implements TrailedRecords {
                         COPY,
                         ofRound("SELECT r.id AS round, r.deadline, i.initiative, i.body" + OF_ROUND
                                 + "WHERE NOT r.in_session")),
-                new Kind(
+                new Comparison(
                                 "question",
                                 Set.of(
                                         OPENED,
@@ -296,7 +404,7 @@ class CouncilRecords implements TrailedRecords {
                                         + "WHERE r.in_session"),
                                 new InSession())
                         .since(DEADLINE),
-                new Kind(
+                new Comparison(
                                 "question",
                                 Set.of(CONSENT_ASKED, CONSENT_REFUSED),
                                 List.of(ROUND),
@@ -327,7 +435,7 @@ class CouncilRecords implements TrailedRecords {
                         """
                                         .formatted(AS_ASKED),
                                 CouncilRecords::ownPapers)),
-                new Kind(
+                new Comparison(
                         "question",
                         Set.of(SUBMITTED, SECRET_ASKED, "council.open-vote-asked"),
                         List.of("item"),
@@ -335,7 +443,7 @@ class CouncilRecords implements TrailedRecords {
                         COPY,
                         ofRound("SELECT r.id AS round, i.id AS item, i.secret, i.initiative, i.body" + OF_ROUND),
                         (event, secret) -> secret == null ? event.equals(SECRET_ASKED) : secret),
-                new Kind(
+                new Comparison(
                                 RESOLUTION,
                                 Set.of(ADJOURNED),
                                 List.of(ROUND),
@@ -348,7 +456,7 @@ class CouncilRecords implements TrailedRecords {
                                                 + "WHERE r.adjourned_until IS NOT NULL OR r.item NOT IN (SELECT item FROM council_session_point)"))
                         .since(UNTIL)
                         .alwaysEntered(),
-                new Kind(
+                new Comparison(
                                 RESOLUTION,
                                 Set.of(ADJOURNED),
                                 List.of(ROUND),
@@ -365,8 +473,8 @@ class CouncilRecords implements TrailedRecords {
     }
 
     /** Each round on an item shows it, whose first entry tells the title again, and the body one that waits for its first. */
-    private static Kind items(List<String> fields, Rows asked) {
-        return new Kind(
+    private static Comparison items(List<String> fields, Rows asked) {
+        return new Comparison(
                         "question",
                         Set.of(SUBMITTED),
                         List.of("item"),
@@ -377,9 +485,9 @@ class CouncilRecords implements TrailedRecords {
                 .since(ASKED.toArray(String[]::new));
     }
 
-    private static Kind ballots(Set<String> events, List<String> said, Match match, Rows rows) {
+    private static Comparison ballots(Set<String> events, List<String> said, Match match, Rows rows) {
         List<String> fields = Stream.concat(said.stream(), GIVEN.stream()).toList();
-        return new Kind(BALLOT, events, SEAT_OF_ROUND, fields, match, rows).since(GIVEN.toArray(String[]::new));
+        return new Comparison(BALLOT, events, SEAT_OF_ROUND, fields, match, rows).since(GIVEN.toArray(String[]::new));
     }
 
     private Rows cast(String which) {

@@ -1,11 +1,16 @@
 package org.hito.council.decision;
 
+import static org.hito.audit.Comparison.UNTOLD;
+
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
 import org.hito.audit.ErasedWords;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.hito.council.round.CouncilTrail;
 import org.hito.platform.PastMoment;
@@ -16,7 +21,7 @@ import org.springframework.stereotype.Component;
  * system, which the proof of a decision does not hold.
  */
 @Component
-class VoterRecords implements TrailedRecords {
+class VoterRecords implements RecordDeclaration {
 
     private static final Set<String> CAST = Stream.of(
                     CouncilTrail.CAST, CouncilTrail.CHOSEN, Set.of(CouncilTrail.SECRET))
@@ -29,12 +34,18 @@ class VoterRecords implements TrailedRecords {
         this.rows = rows;
     }
 
-    /** Whoever was called otherwise later had the name that the first change after the vote took away. */
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.withoutTable("voter")
+                        .comparedBy(this::comparisons));
+    }
+
+    /** Whoever was called otherwise later had the name that the first change after the vote took away. */
+    private List<Comparison> comparisons() {
         return PastMoment.read() != null
                 ? List.of()
-                : List.of(new Kind(
+                : List.of(new Comparison(
                                 "ballot",
                                 CAST,
                                 List.of("round", "seat"),

@@ -1,14 +1,22 @@
 package org.hito.council.minutes;
 
+import static org.hito.audit.record.ReadRule.READERS;
+import static org.hito.audit.record.RetentionClass.DECISIONS;
+
 import java.util.List;
 import java.util.Set;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds who was to do what by when, and what became of it. */
+/** Declares the tasks that were agreed in a session. */
 @Component
-class AgreedRecords implements TrailedRecords {
+class AgreedRecords implements RecordDeclaration {
 
     private static final String KIND = "agreed-task";
     private static final String TASK = "task";
@@ -22,9 +30,20 @@ class AgreedRecords implements TrailedRecords {
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
         return List.of(
-                new Kind(
+                RecordType.of("agreed-task", "council_agreed_task")
+                        .readableBy(READERS)
+                        .events("council.task-agreed", "council.task-dropped", "council.task-reported")
+                        .processes(READERS, "agreed-task")
+                        .retainedAs(DECISIONS)
+                        .shownOn(PageContent.list("/minutes", "agreed-task"))
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
                                 KIND,
                                 Set.of("council.task-agreed"),
                                 List.of(TASK),
@@ -32,7 +51,7 @@ class AgreedRecords implements TrailedRecords {
                                 Match.LAST,
                                 tasks("text, due, agreed_at AS \"agreedAt\", person, name"))
                         .since("agreedAt"),
-                new Kind(
+                new Comparison(
                                 KIND,
                                 Set.of(REPORTED, DROPPED),
                                 List.of(TASK),
@@ -41,7 +60,7 @@ class AgreedRecords implements TrailedRecords {
                                 tasks("settled_at AS \"" + AgreedTrail.SETTLED + "\""))
                         .since(AgreedTrail.SETTLED)
                         .alwaysEntered(),
-                new Kind(
+                new Comparison(
                         KIND,
                         Set.of(REPORTED, DROPPED),
                         List.of(TASK),
@@ -49,7 +68,7 @@ class AgreedRecords implements TrailedRecords {
                         Match.COPY,
                         tasks("nullif(status, 'OPEN') AS \"agreedStatus\""),
                         (event, status) -> event.equals(DROPPED) ? AgreedStatus.DROPPED.name() : status),
-                new Kind(KIND, Set.of(REPORTED), List.of(TASK), List.of("told"), Match.COPY, tasks("told")));
+                new Comparison(KIND, Set.of(REPORTED), List.of(TASK), List.of("told"), Match.COPY, tasks("told")));
     }
 
     private Rows tasks(String values) {

@@ -1,13 +1,21 @@
 package org.hito.council.minutes;
 
-import static org.hito.audit.TrailedRecords.Match.COPY;
-import static org.hito.audit.TrailedRecords.Match.EACH;
-import static org.hito.audit.TrailedRecords.Match.LAST;
+import static org.hito.audit.Comparison.AUTHOR;
+import static org.hito.audit.Comparison.Match.COPY;
+import static org.hito.audit.Comparison.Match.EACH;
+import static org.hito.audit.Comparison.Match.LAST;
+import static org.hito.audit.Comparison.STATUS;
+import static org.hito.audit.record.ReadRule.READERS;
+import static org.hito.audit.record.RetentionClass.DECISIONS;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.hito.platform.CanonicalJson;
 import org.hito.platform.Sha256;
@@ -15,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Where the trail holds what minutes say, who signed them, and what was printed with the second signature. */
+/** Declares minutes with their drafts, signatures and signed PDF. */
 @Component
-class MinutesRecords implements TrailedRecords {
+class MinutesRecords implements RecordDeclaration {
 
     private static final String MINUTES = "minutes";
 
@@ -29,16 +37,54 @@ class MinutesRecords implements TrailedRecords {
 
     private final TrailedRows rows;
     private final JsonMapper json;
+    private final MinutesList minutesList;
 
-    MinutesRecords(TrailedRows rows, JsonMapper json) {
+    MinutesRecords(TrailedRows rows, JsonMapper json, MinutesList minutesList) {
         this.rows = rows;
         this.json = json;
+        this.minutesList = minutesList;
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
         return List.of(
-                new Kind(
+                RecordType.of("minutes", "council_minutes")
+                        .parts(
+                                "council_minutes_file",
+                                "council_minutes_point",
+                                "council_minutes_series",
+                                "council_minutes_signature",
+                                "council_draft",
+                                "council_draft_comment",
+                                "council_draft_point",
+                                "council_draft_sharing",
+                                "council_draft_wording")
+                        .readableBy(READERS)
+                        .events(
+                                "council.minutes-approved",
+                                "council.minutes-carried",
+                                "council.minutes-closed",
+                                "council.minutes-commented",
+                                "council.minutes-corrected",
+                                "council.minutes-drafted",
+                                "council.minutes-rearranged",
+                                "council.minutes-shared",
+                                "council.minutes-signature-refused",
+                                "council.minutes-signed",
+                                "council.minutes-worded",
+                                "council.vote-told")
+                        .retainedAs(DECISIONS)
+                        .page("/minutes/{id}")
+                        .titledByNameOf("council_body", "body")
+                        .linkedBy("minutes", 50, minutesList::visible)
+                        .shownOn(PageContent.list("/minutes", "minutes"))
+                        .shownOn(PageContent.known("/bodies/{id}", "SELECT '/minutes/' || id FROM council_minutes WHERE body = :id", "minutes"))
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
                         MINUTES,
                         Set.of("council.minutes-drafted", "council.minutes-worded", "council.minutes-rearranged"),
                         List.of(MINUTES),
@@ -48,7 +94,7 @@ class MinutesRecords implements TrailedRecords {
                                 "SELECT id AS minutes, body, number, text AS \"text:json\", digest AS beside FROM council_minutes",
                                 this::digests)),
                 // they are drafted once, whatever their words become
-                new Kind(
+                new Comparison(
                                 MINUTES,
                                 Set.of(MinutesTrail.DRAFTED),
                                 List.of(MINUTES),
@@ -59,7 +105,7 @@ class MinutesRecords implements TrailedRecords {
                                         SELECT id AS minutes, body, about AS "tookPlaceAt", drafted_at AS "draftedAt", chair, secretary FROM council_minutes
                                         """))
                         .since("tookPlaceAt", "draftedAt", "chair", "secretary"),
-                new Kind(
+                new Comparison(
                         MINUTES,
                         STANDS.keySet(),
                         List.of(MINUTES),
@@ -72,7 +118,7 @@ class MinutesRecords implements TrailedRecords {
                                 FROM council_minutes
                                 """),
                         (event, value) -> String.valueOf(STANDS.get(event))),
-                new Kind(
+                new Comparison(
                                 MINUTES,
                                 Set.of(MinutesTrail.APPROVED, MinutesTrail.CARRIED),
                                 List.of(MINUTES),
@@ -81,7 +127,7 @@ class MinutesRecords implements TrailedRecords {
                                 of(
                                         "SELECT id AS minutes, body, approved_at AS \"approvedAt\", approved_by AS \"approvedBy\" FROM council_minutes"))
                         .since("approvedAt", "approvedBy"),
-                new Kind(
+                new Comparison(
                                 MINUTES,
                                 Set.of("council.minutes-signed"),
                                 List.of(MINUTES),
@@ -93,7 +139,7 @@ class MinutesRecords implements TrailedRecords {
                                         FROM council_minutes_signature s JOIN council_minutes m ON m.id = s.minutes
                                         """))
                         .since("signedAt"),
-                new Kind(
+                new Comparison(
                                 MINUTES,
                                 Set.of(MinutesTrail.CLOSED),
                                 List.of(MINUTES),
@@ -101,7 +147,7 @@ class MinutesRecords implements TrailedRecords {
                                 COPY,
                                 of("SELECT id AS minutes, body, checkpoint FROM council_minutes"))
                         .since("checkpoint"),
-                new Kind(
+                new Comparison(
                         MINUTES,
                         Set.of(MinutesTrail.CLOSED),
                         List.of(MINUTES),

@@ -1,14 +1,20 @@
 package org.hito.council.question;
 
+import static org.hito.audit.record.ReadRule.UNLESS_RECUSED;
+import static org.hito.audit.record.RetentionClass.DECISIONS;
+
 import java.util.List;
 import java.util.Set;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds what members asked the director and what was answered; every vote on the item shows it. */
+/** Declares the questions that members put to the director, and the answers. Every vote on the item shows them. */
 @Component
-class QuestionRecords implements TrailedRecords {
+class QuestionRecords implements RecordDeclaration {
 
     private final TrailedRows rows;
 
@@ -17,14 +23,25 @@ class QuestionRecords implements TrailedRecords {
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("member-question", "council_question")
+                        .readableBy(UNLESS_RECUSED)
+                        .events("council.question-answered", "council.question-asked")
+                        .retainedAs(DECISIONS)
+                        .address("/questions/{id}")
+                        .titledBy("(SELECT title FROM council_item WHERE id = it.item)")
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
         return List.of(
                 told("council.question-asked", "text", "asked_at"),
                 told("council.question-answered", "answer", "answered_at"));
     }
 
-    private Kind told(String event, String column, String moment) {
-        return new Kind(
+    private Comparison told(String event, String column, String moment) {
+        return new Comparison(
                         "member-question",
                         Set.of(event),
                         List.of("question"),

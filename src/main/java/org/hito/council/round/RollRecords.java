@@ -1,17 +1,27 @@
 package org.hito.council.round;
 
+import static org.hito.audit.Comparison.AUTHOR;
+import static org.hito.audit.Comparison.STATUS;
+import static org.hito.audit.record.ReadRule.BALLOT;
+import static org.hito.audit.record.RetentionClass.DECISIONS;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds who could vote in a round: the seats that it froze as it opened, and which left it for a conflict of interest. */
+/** Declares who may vote in a round: the seats at its opening, less those recused for a conflict of interest. */
 @Component
-class RollRecords implements TrailedRecords {
+class RollRecords implements RecordDeclaration {
 
     private static final String RECUSAL = "recusal";
     private static final String ROUND = "round";
@@ -55,9 +65,25 @@ class RollRecords implements TrailedRecords {
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
         return List.of(
-                new Kind(
+                RecordType.of("roll", "council_round_seat")
+                        .parts("council_recusal_claim")
+                        .readableBy(BALLOT)
+                        .events(
+                                "council.attendance-noted",
+                                "council.recusal-claimed",
+                                "council.recusal-declared",
+                                "council.recusal-dismissed",
+                                "council.recusal-of-director",
+                                "council.recusal-upheld")
+                        .retainedAs(DECISIONS)
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
                         ROLL,
                         Set.of("council.round-opened"),
                         List.of(ROUND),
@@ -72,7 +98,7 @@ class RollRecords implements TrailedRecords {
                                 """
                                         .formatted(FROM_THE_START, OF_ROUND)),
                         (event, roll) -> frozen(roll)),
-                new Kind(
+                new Comparison(
                                 ROLL,
                                 Set.of("council.round-opened"),
                                 List.of(ROUND),
@@ -85,7 +111,7 @@ class RollRecords implements TrailedRecords {
                                         FROM council_round r JOIN council_item i ON i.id = r.item
                                         """))
                         .since("sectors"),
-                new Kind(
+                new Comparison(
                         ROLL,
                         Set.of("council.attendance-noted"),
                         List.of(ROUND),
@@ -99,7 +125,7 @@ class RollRecords implements TrailedRecords {
                                 """),
                         (event, attending) -> inOrder(attending)),
                 // it may change until the vote ends
-                new Kind(
+                new Comparison(
                                 ROLL,
                                 Set.of("council.round-closed"),
                                 List.of(ROUND),
@@ -113,7 +139,7 @@ class RollRecords implements TrailedRecords {
                                         FROM council_round r JOIN council_item i ON i.id = r.item WHERE r.status = 'CLOSED'
                                         """))
                         .since(SUBSTITUTES),
-                new Kind(
+                new Comparison(
                                 RECUSAL,
                                 RECUSED.keySet(),
                                 List.of(ROUND, SEAT),
@@ -128,7 +154,7 @@ class RollRecords implements TrailedRecords {
                                 new Recusals())
                         .since("recusedAt"),
                 // who may vote has no reason not to
-                new Kind(
+                new Comparison(
                         RECUSAL,
                         RECUSED.keySet(),
                         List.of(ROUND, SEAT),
@@ -141,14 +167,14 @@ class RollRecords implements TrailedRecords {
                                 WHERE s.recusal IS NULL
                                 """),
                         (event, value) -> null),
-                new Kind(
+                new Comparison(
                         RECUSAL,
                         Set.of("council.recusal-claimed"),
                         List.of(ROUND, CLAIM),
                         List.of(GROUNDS, AUTHOR),
                         Match.LAST,
                         claims("c.grounds, c.claimed_by AS actor", "")),
-                new Kind(
+                new Comparison(
                         RECUSAL,
                         Set.of(UPHELD, "council.recusal-dismissed"),
                         List.of(ROUND, CLAIM),

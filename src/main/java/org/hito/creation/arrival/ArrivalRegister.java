@@ -7,7 +7,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.document.EvidenceOfRecords;
 import org.hito.initiative.Phase;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +18,7 @@ import org.springframework.stereotype.Component;
  * was told as decided by mistake is kept with its minutes, and stands behind the initiative no more.
  */
 @Component
-public class ArrivalRegister implements EvidenceOfRecords {
+public class ArrivalRegister {
 
     private static final Rows<Arrival> ROW = Rows.of(Arrival.class);
 
@@ -119,14 +118,5 @@ public class ArrivalRegister implements EvidenceOfRecords {
         jdbc.sql("UPDATE creation_arrival SET confirmation = ? WHERE initiative = ?")
                 .params(confirmation.name(), initiative)
                 .update();
-    }
-
-    @Override
-    public boolean names(UUID initiative, UUID document) {
-        return jdbc.sql(
-                        "SELECT EXISTS (SELECT 1 FROM creation_arrival_milestone WHERE initiative = ? AND ? = ANY (files))")
-                .params(initiative, document.toString())
-                .query(Boolean.class)
-                .single();
     }
 }

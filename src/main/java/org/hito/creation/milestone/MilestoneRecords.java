@@ -1,19 +1,31 @@
 package org.hito.creation.milestone;
 
+import static org.hito.audit.Comparison.AUTHOR;
+import static org.hito.audit.Comparison.NOTHING;
+import static org.hito.audit.Comparison.STATUS;
+import static org.hito.audit.Comparison.UNTOLD;
+import static org.hito.audit.record.ReadRule.READERS;
+import static org.hito.audit.record.RetentionClass.DECISIONS;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.hito.creation.phase.Remarks;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds how milestones stand, here and before an initiative came here, and what the council had before it. */
+/** Declares milestones, including those reached before the initiative was brought in, and compares the dossiers submitted for them. */
 @Component
-class MilestoneRecords implements TrailedRecords {
+class MilestoneRecords implements RecordDeclaration {
 
     private static final String MILESTONE = "milestone";
     private static final String DECIDED = "initiative.milestone-decided";
@@ -48,9 +60,31 @@ class MilestoneRecords implements TrailedRecords {
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
         return List.of(
-                new Kind(
+                RecordType.of("milestone", "initiative_milestone")
+                        .parts("creation_remark")
+                        .readableBy(READERS)
+                        .events(
+                                "initiative.milestone-decided",
+                                "initiative.milestone-reopened",
+                                "initiative.milestone-submitted",
+                                "initiative.remarks-answered")
+                        .processes(READERS, "milestone-reopening")
+                        .retainedAs(
+                                DECISIONS,
+                                "creation_remark",
+                                "initiative.milestone-decided",
+                                "initiative.milestone-reopened",
+                                "initiative.milestone-submitted")
+                        .shownOn(PageContent.initiative("/initiatives/{id}/plan", "milestone"))
+                        .shownOn(PageContent.list("/initiatives", "milestone"))
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
                         MILESTONE,
                         Set.of(DECIDED, SUBMITTED, BROUGHT_IN, OPEN_AFTER_ALL),
                         List.of(MILESTONE),
@@ -62,7 +96,7 @@ class MilestoneRecords implements TrailedRecords {
                                   WHEN status <> 'PENDING' THEN status END AS outcome FROM initiative_milestone
                                 """),
                         (event, outcome) -> outcome == null ? STANDS.get(event) : outcome),
-                new Kind(
+                new Comparison(
                                 MILESTONE,
                                 Set.of(DECIDED, SUBMITTED),
                                 List.of(MILESTONE),
@@ -77,7 +111,7 @@ class MilestoneRecords implements TrailedRecords {
                         .since("decidedAt")
                         .alwaysEntered(),
                 // how often it was submitted
-                new Kind(
+                new Comparison(
                                 MILESTONE,
                                 Set.of(SUBMITTED),
                                 List.of(MILESTONE),
@@ -90,7 +124,7 @@ class MilestoneRecords implements TrailedRecords {
                         .since("round")
                         .alwaysEntered(),
                 // one whose vote rests does so as well
-                new Kind(
+                new Comparison(
                                 MILESTONE,
                                 RESTS.keySet(),
                                 List.of("round"),
@@ -109,7 +143,7 @@ class MilestoneRecords implements TrailedRecords {
                                 (event, value) -> String.valueOf(RESTS.get(event)))
                         .since(STATUS),
                 // each decision with the remarks that came with it
-                new Kind(
+                new Comparison(
                                 MILESTONE,
                                 Set.of(DECIDED),
                                 List.of(MILESTONE, "round"),
@@ -124,7 +158,7 @@ class MilestoneRecords implements TrailedRecords {
                                         """
                                                 .formatted(Remarks.FINGERPRINT)))
                         .since(REMARKS),
-                new Kind(
+                new Comparison(
                                 MILESTONE,
                                 Set.of("initiative.check-met", "initiative.check-not-met"),
                                 List.of("check", "phase", "round"),
@@ -138,7 +172,7 @@ class MilestoneRecords implements TrailedRecords {
                                         """))
                         .since("sha256"),
                 // what was brought in has days of its own
-                new Kind(
+                new Comparison(
                                 MILESTONE,
                                 PLANNED_ANEW,
                                 List.of(MILESTONE),
@@ -147,7 +181,7 @@ class MilestoneRecords implements TrailedRecords {
                                 of("SELECT initiative, phase, planned FROM initiative_milestone" + PLANNED_HERE))
                         .since(PLANNED),
                 // each change, for a false one would hide what the first plan was
-                new Kind(
+                new Comparison(
                         MILESTONE,
                         PLANNED_ANEW,
                         List.of(MILESTONE),
@@ -158,7 +192,7 @@ class MilestoneRecords implements TrailedRecords {
                                 SELECT initiative, phase, day_after AS planned, person AS actor FROM initiative_plan_change ORDER BY id
                                 """)),
                 // the first plan: where a day was changed, the one before
-                new Kind(
+                new Comparison(
                                 MILESTONE,
                                 Set.of("initiative.registered"),
                                 List.of(),
@@ -174,7 +208,7 @@ class MilestoneRecords implements TrailedRecords {
                                 """
                                                 + PLANNED_HERE + " GROUP BY initiative"))
                         .since(PLANNED),
-                new Kind(
+                new Comparison(
                         MILESTONE,
                         Set.of(BROUGHT_IN, "initiative.earlier-milestone-corrected"),
                         List.of(MILESTONE),
@@ -184,7 +218,7 @@ class MilestoneRecords implements TrailedRecords {
                                 """
                                 SELECT initiative, phase, day AS decided, decided_by AS "decidedBy" FROM creation_arrival_milestone
                                 """)),
-                new Kind(
+                new Comparison(
                                 "dossier",
                                 Set.of(SUBMITTED),
                                 List.of(MILESTONE, "round"),

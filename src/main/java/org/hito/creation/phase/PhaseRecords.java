@@ -1,19 +1,30 @@
 package org.hito.creation.phase;
 
+import static org.hito.audit.Comparison.AUTHOR;
+import static org.hito.audit.Comparison.NOTHING;
+import static org.hito.audit.Comparison.STATUS;
+import static org.hito.audit.Comparison.UNTOLD;
+import static org.hito.audit.record.ReadRule.READERS;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.Comparison.Rows;
 import org.hito.audit.ErasedWords;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds in which phase initiatives are, whether they rest, and when they were launched. */
+/** Declares the phases of an initiative, its holds and its launch. */
 @Component
-class PhaseRecords implements TrailedRecords {
+class PhaseRecords implements RecordDeclaration {
 
     private static final String INITIATIVE = "initiative";
     private static final String REGISTERED = "initiative.registered";
@@ -35,10 +46,38 @@ class PhaseRecords implements TrailedRecords {
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.withoutTable("phase")
+                        .readableBy(READERS)
+                        .events(
+                                "initiative.check-met",
+                                "initiative.check-not-met",
+                                "initiative.closed",
+                                "initiative.delayed",
+                                "initiative.given-time-back",
+                                "initiative.held",
+                                "initiative.launched",
+                                "initiative.operating",
+                                "initiative.phase-entered",
+                                "initiative.phase-left",
+                                "initiative.replanned",
+                                "initiative.resumed",
+                                "initiative.withdrawn")
+                        .processes(
+                                READERS,
+                                "initiative-lifecycle",
+                                "phase-mobilisation",
+                                "phase-strategy",
+                                "phase-structuring",
+                                "phase-implementation")
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
         return List.of(
                 // each of them has all its milestones, decided or not
-                new Kind(
+                new Comparison(
                         INITIATIVE,
                         Set.of(REGISTERED),
                         List.of(),
@@ -52,7 +91,7 @@ class PhaseRecords implements TrailedRecords {
                                 """),
                         (event, value) ->
                                 Stream.of(Phase.values()).map(Phase::name).toList()),
-                new Kind(
+                new Comparison(
                                 INITIATIVE,
                                 Set.of("initiative.phase-entered", "initiative.operating", CLOSED, IN_ORDER, WITHDRAWN),
                                 List.of(),
@@ -68,7 +107,7 @@ class PhaseRecords implements TrailedRecords {
                                 """),
                                 (event, phase) -> phase == null ? BEYOND.get(event) : phase)
                         .since("phase"),
-                new Kind(
+                new Comparison(
                         INITIATIVE,
                         Set.of(HELD, "initiative.resumed", CLOSED, IN_ORDER, WITHDRAWN),
                         List.of(),
@@ -78,7 +117,7 @@ class PhaseRecords implements TrailedRecords {
                                 "SELECT id AS initiative, CASE WHEN status NOT IN ('REGISTERED', 'IN_CREATION', 'OPERATING', 'CLOSED') THEN status END AS status"
                                         + " FROM initiative"),
                         (event, value) -> event.equals(HELD) ? "ON_HOLD" : null),
-                new Kind(
+                new Comparison(
                         INITIATIVE,
                         Set.of(REGISTERED, HELD, "initiative.resumed", CLOSED, IN_ORDER, WITHDRAWN),
                         List.of(),
@@ -86,7 +125,7 @@ class PhaseRecords implements TrailedRecords {
                         Match.COPY,
                         of("SELECT id AS initiative, held_until AS until FROM initiative"),
                         (event, until) -> event.equals(HELD) ? until : NOTHING),
-                new Kind(
+                new Comparison(
                                 INITIATIVE,
                                 Set.of(HELD),
                                 List.of(),
@@ -99,7 +138,7 @@ class PhaseRecords implements TrailedRecords {
                                 (event, value) -> event.equals(value) ? "ON_HOLD" : value)
                         .since("heldAt"),
                 // found by its moment, so that an end of which no entry tells it is held against nothing
-                new Kind(
+                new Comparison(
                                 INITIATIVE,
                                 Set.of("initiative.resumed"),
                                 List.of("resumedAt"),
@@ -108,7 +147,7 @@ class PhaseRecords implements TrailedRecords {
                                 of(
                                         "SELECT initiative, ended AS \"resumedAt\" FROM creation_hold WHERE ended IS NOT NULL"))
                         .since("resumedAt"),
-                new Kind(
+                new Comparison(
                                 INITIATIVE,
                                 Set.of(REGISTERED, CORRECTED),
                                 List.of(),
@@ -118,7 +157,7 @@ class PhaseRecords implements TrailedRecords {
                         .since("registeredName"),
                 // what came from elsewhere was described by nobody here, and a correction by an earlier version told
                 // the differences alone
-                new Kind(
+                new Comparison(
                                 "answer",
                                 Set.of("initiative.described", CORRECTED),
                                 List.of(),
@@ -130,7 +169,7 @@ class PhaseRecords implements TrailedRecords {
                                         "SELECT initiative, data AS \"described:json\" FROM creation_registration"),
                                 new Descriptions())
                         .since(DESCRIPTION),
-                new Kind(
+                new Comparison(
                                 "answer",
                                 Set.of(CORRECTED),
                                 List.of(),
@@ -146,7 +185,7 @@ class PhaseRecords implements TrailedRecords {
                         .since("corrections", "correctedAt")
                         .alwaysEntered(),
                 // a correction by an earlier version did not say what these were from then on
-                new Kind(
+                new Comparison(
                                 INITIATIVE,
                                 Set.of(REGISTERED, CORRECTED),
                                 List.of(),
@@ -162,7 +201,7 @@ class PhaseRecords implements TrailedRecords {
                                                 ? UNTOLD
                                                 : value)
                         .since(DESCRIBED.toArray(String[]::new)),
-                new Kind(
+                new Comparison(
                                 INITIATIVE,
                                 Set.of(REGISTERED, "initiative.succeeded"),
                                 List.of(),
@@ -170,7 +209,7 @@ class PhaseRecords implements TrailedRecords {
                                 Match.COPY,
                                 of("SELECT id AS initiative, director AS \"directedBy\" FROM initiative"))
                         .since("directedBy"),
-                new Kind(
+                new Comparison(
                                 INITIATIVE,
                                 Set.of(REGISTERED),
                                 List.of(),
@@ -179,7 +218,7 @@ class PhaseRecords implements TrailedRecords {
                                 of(
                                         "SELECT id AS initiative, reference, registered_at AS \"registeredAt\" FROM initiative"))
                         .since("reference", "registeredAt"),
-                new Kind(
+                new Comparison(
                                 INITIATIVE,
                                 Set.of(REGISTERED, CLOSED, IN_ORDER),
                                 List.of(),
@@ -190,7 +229,7 @@ class PhaseRecords implements TrailedRecords {
                                         moment == null ? event.equals(REGISTERED) ? NOTHING : UNTOLD : moment)
                         .since("closedAt"),
                 // what came from elsewhere is left out of some comparisons
-                new Kind(
+                new Comparison(
                         INITIATIVE,
                         Set.of("initiative.brought-in"),
                         List.of(),
@@ -198,7 +237,7 @@ class PhaseRecords implements TrailedRecords {
                         Match.LAST,
                         of("SELECT initiative, brought_by AS actor FROM creation_arrival")),
                 // what was launched before it came here is told of otherwise
-                new Kind(
+                new Comparison(
                         INITIATIVE,
                         Set.of("initiative.launched"),
                         List.of(),

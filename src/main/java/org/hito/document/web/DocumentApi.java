@@ -11,6 +11,7 @@ import org.hito.document.DocumentView;
 import org.hito.document.ReadDocument;
 import org.hito.document.UploadDocument;
 import org.hito.platform.Ids;
+import org.hito.platform.past.Timeless;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -46,6 +47,7 @@ class DocumentApi {
         return new Uploaded(document.id(), document.name(), document.mediaType(), document.size(), document.sha256());
     }
 
+    @Timeless
     @GetMapping({"/api/documents/{id}", "/documents/{id}"})
     @ApiResponse(
             responseCode = "200",

@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeAccess.Sight;
-import org.hito.initiative.Initiatives;
+import org.hito.initiative.RecordAccess;
 import org.springframework.stereotype.Component;
 
 /** Where firms stand abroad, for the team of their initiative and the auditor. */
@@ -16,18 +14,16 @@ import org.springframework.stereotype.Component;
 public class Markets {
 
     private final MarketStepTable table;
-    private final Initiatives initiatives;
-    private final InitiativeAccess access;
+    private final RecordAccess access;
 
-    Markets(MarketStepTable table, Initiatives initiatives, InitiativeAccess access) {
+    Markets(MarketStepTable table, RecordAccess access) {
         this.table = table;
-        this.initiatives = initiatives;
         this.access = access;
     }
 
     /** Every step of an initiative, the newest first. */
     public List<MarketStep> steps(UUID initiative) {
-        access.atWork(initiative);
+        access.requireRead(MarketStepRecords.TYPE, initiative);
         return table.of(initiative);
     }
 
@@ -44,7 +40,7 @@ public class Markets {
                 .collect(Collectors.groupingBy(MarketStep::initiative, LinkedHashMap::new, Collectors.toList()))
                 .entrySet()
                 .stream()
-                .filter(it -> sees(it.getKey()))
+                .filter(it -> access.mayRead(MarketStepRecords.TYPE, it.getKey()))
                 .flatMap(it -> it.getValue().stream())
                 .toList();
     }
@@ -52,10 +48,5 @@ public class Markets {
     /** All of them, for the firm itself. */
     List<MarketStep> ofItself(UUID organisation) {
         return table.ofFirm(organisation);
-    }
-
-    private boolean sees(UUID initiative) {
-        Sight sight = access.sight(initiatives.get(initiative));
-        return sight == Sight.TEAM || sight == Sight.AUDIT;
     }
 }

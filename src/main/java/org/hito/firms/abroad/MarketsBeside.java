@@ -4,8 +4,8 @@ import java.util.List;
 import org.hito.initiative.BesideOverview;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.InitiativeStatus;
+import org.hito.initiative.RecordAccess;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
@@ -28,8 +28,7 @@ class MarketsBeside implements BesideOverview {
 
     @Override
     public List<Line> beside(Initiative initiative) {
-        Sight sight = access.sight(initiative);
-        if (sight != Sight.TEAM && sight != Sight.AUDIT) {
+        if (!RecordAccess.allows(MarketStepRecords.TYPE, access.sight(initiative))) {
             return List.of();
         }
         long firms = Markets.standing(table.of(initiative.id())).stream()

@@ -9,9 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.Target;
 import org.hito.firms.need.Need;
@@ -132,15 +130,7 @@ public class RecordMarketStep implements FormCommand<Initiative, MarketStep> {
                 currentActor.person(),
                 clock.instant());
         table.add(made);
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "business.market-step")
-                .with("firm", made.firm().name())
-                .with("organisation", firm.toString())
-                .with("country", made.market())
-                .with("market", MarketStep.name(made.market(), new Locale("es")))
-                .with("stage", made.stage().name())
-                .with("day", made.reachedOn().toString())
-                .with("evidence", made.evidence())
-                .with("helped", made.help() == null ? null : made.help().name()));
+        trail.record(MarketStepRecords.TYPE.entry(MarketStepRecords.RECORDED, made));
         return made;
     }
 

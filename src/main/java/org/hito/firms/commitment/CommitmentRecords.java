@@ -1,17 +1,34 @@
 package org.hito.firms.commitment;
 
+import static org.hito.audit.Comparison.STATUS;
+import static org.hito.audit.record.ReadRule.READERS;
+
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import org.hito.audit.TrailedRecords;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.History;
+import org.hito.audit.HistoryEntry;
+import org.hito.audit.record.EntryLinks;
+import org.hito.audit.record.EntryLinks.Link;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Survivors;
 import org.hito.audit.record.TrailedRows;
-import org.hito.organisation.register.Survivors;
+import org.hito.platform.Cursor;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds what actors committed to, and what became of it. */
+/** Declares the commitments of actors and their results. */
 @Component
-class CommitmentRecords implements TrailedRecords {
+class CommitmentRecords implements RecordDeclaration {
 
     private static final String COMMITMENT = "commitment";
     private static final String ORGANISATION = "organisation";
@@ -24,19 +41,59 @@ class CommitmentRecords implements TrailedRecords {
 
     private final TrailedRows rows;
     private final JdbcClient jdbc;
+    private final History history;
 
-    CommitmentRecords(TrailedRows rows, JdbcClient jdbc) {
+    CommitmentRecords(TrailedRows rows, JdbcClient jdbc, History history) {
         this.rows = rows;
         this.jdbc = jdbc;
+        this.history = history;
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("commitment", "actor_commitment")
+                        .parts("business_commitment_result")
+                        .readableBy(READERS)
+                        .events(
+                                "actor.commitment-dropped",
+                                "actor.commitment-recorded",
+                                "business.commitment-kept",
+                                "business.commitment-not-kept",
+                                "business.commitment-partly-kept")
+                        .processes(READERS, "commitment-check")
+                        .page("/commitments/{id}")
+                        .titledByNameOf("actor", "actor")
+                        .otherLinks(this::links)
+                        .shownOn(PageContent.compared("/initiatives/{id}/commitments", """
+                                SELECT 'initiative:' || a.initiative, a.organisation::text
+                                FROM actor_commitment c JOIN actor a ON a.id = c.actor WHERE c.initiative = :id
+                                """, "organisation"))
+                        .comparedBy(this::comparisons));
+    }
+
+    /** A result links to its commitment, and to the earlier result that it corrects. Both are open to whoever reads the entry. */
+    private List<Link> links(HistoryEntry entry) {
+        AuditStream stream = new AuditStream(entry.stream());
+        Optional<UUID> commitment = EntryLinks.id(entry, COMMITMENT);
+        if (!KEPT.containsKey(entry.event()) || commitment.isEmpty() || stream.initiative().isEmpty()) {
+            return List.of();
+        }
+        String id = commitment.get().toString();
+        String initiative = "/initiatives/" + stream.initiative().get();
+        List<Link> links = new ArrayList<>(List.of(new Link("commitments", initiative + "/commitments#commitment-" + id)));
+        history.about(stream, Map.of(id, COMMITMENT), true, Cursor.of(entry.seq()).encoded(), 1).items().stream()
+                .filter(it -> KEPT.containsKey(it.event()))
+                .forEach(it -> links.add(new Link("corrected", initiative + "/history/" + it.seq())));
+        return links;
+    }
+
+    private List<Comparison> comparisons() {
         return List.of(
                 made("actor.commitment-recorded", ""),
                 made("actor.commitment-dropped", " WHERE dropped"),
                 // one that was dropped has nobody any more once its actor has left
-                new Kind(
+                new Comparison(
                                 COMMITMENT,
                                 Set.of("actor.commitment-recorded"),
                                 List.of(COMMITMENT),
@@ -49,7 +106,7 @@ class CommitmentRecords implements TrailedRecords {
                                         """),
                                 new Survivors(jdbc))
                         .since(ORGANISATION),
-                new Kind(
+                new Comparison(
                         COMMITMENT,
                         KEPT.keySet(),
                         List.of(COMMITMENT),
@@ -65,8 +122,8 @@ class CommitmentRecords implements TrailedRecords {
     }
 
     /** No entry names them by id: each is one of those that were told in its initiative. */
-    private Kind made(String event, String which) {
-        return new Kind(
+    private Comparison made(String event, String which) {
+        return new Comparison(
                         COMMITMENT,
                         Set.of(event),
                         List.of(),

@@ -1,14 +1,21 @@
 package org.hito.firms.deal;
 
+import static org.hito.audit.Comparison.NOTHING;
+import static org.hito.audit.record.ReadRule.TEAM;
+
 import java.util.List;
 import java.util.Set;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds what came of encounters: who sold what to whom for how much, and who goes on with whom. */
+/** Declares the results of encounters: deals, and contacts that firms agreed to continue. */
 @Component
-class DealRecords implements TrailedRecords {
+class DealRecords implements RecordDeclaration {
 
     private static final String ENCOUNTER = "encounter";
 
@@ -19,7 +26,28 @@ class DealRecords implements TrailedRecords {
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("deal", "encounter_deal")
+                        .readableBy(TEAM)
+                        .events(
+                                "business.deal-corrected",
+                                "business.deal-recorded",
+                                "business.deal-removed",
+                                "business.sales-told")
+                        .keepsOrganisation("seller", "buyer")
+                        .address("/deals/{id}")
+                        .titledByNameOf("encounter", "encounter")
+                        .comparedBy(this::comparisons),
+                RecordType.of("agreed-contact", "encounter_contact")
+                        .readableBy(TEAM)
+                        .events("business.contact-agreed", "business.contact-corrected", "business.contact-removed")
+                        .keepsOrganisation("firm", "other")
+                        .address("/agreed-contacts/{id}")
+                        .titledByNameOf("encounter", "encounter"));
+    }
+
+    private List<Comparison> comparisons() {
         return List.of(
                 came(
                                 DealTrail.DEAL,
@@ -42,8 +70,8 @@ class DealRecords implements TrailedRecords {
                         """));
     }
 
-    private Kind came(String kind, Set<String> events, String terms) {
-        return new Kind(
+    private Comparison came(String kind, Set<String> events, String terms) {
+        return new Comparison(
                         kind,
                         events,
                         List.of(ENCOUNTER, kind),

@@ -1,19 +1,26 @@
 package org.hito.firms.encounter;
 
-import static org.hito.audit.TrailedRecords.Match.COPY;
-import static org.hito.audit.TrailedRecords.Match.LAST;
+import static org.hito.audit.Comparison.Match.COPY;
+import static org.hito.audit.Comparison.Match.LAST;
+import static org.hito.audit.Comparison.NOTHING;
+import static org.hito.audit.Comparison.STATUS;
+import static org.hito.audit.record.ReadRule.TEAM;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds what encounters are, how they went, and which firms said that they come. */
+/** Declares encounters with their guests and meetings. */
 @Component
-class EncounterRecords implements TrailedRecords {
+class EncounterRecords implements RecordDeclaration {
 
     private static final String ENCOUNTER = "encounter";
     private static final String CONVENED = "business.encounter-convened";
@@ -35,15 +42,43 @@ class EncounterRecords implements TrailedRecords {
             "business.guest-taken-off", NOTHING);
 
     private final TrailedRows rows;
+    private final Encounters encounters;
 
-    EncounterRecords(TrailedRows rows) {
+    EncounterRecords(TrailedRows rows, Encounters encounters) {
         this.rows = rows;
+        this.encounters = encounters;
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
         return List.of(
-                new Kind(
+                RecordType.of("encounter", "encounter")
+                        .parts("encounter_guest", "encounter_meeting")
+                        .readableBy(TEAM)
+                        .events(
+                                "business.encounter-called-off",
+                                "business.encounter-changed",
+                                "business.encounter-concluded",
+                                "business.encounter-convened",
+                                "business.firms-invited",
+                                "business.guest-taken-off",
+                                "business.guests-seen",
+                                "business.invitation-accepted",
+                                "business.invitation-declined",
+                                "business.meetings-planned")
+                        .processes(TEAM, "encounter")
+                        .ownedBy("initiative")
+                        .keepsOrganisation("encounter_guest.firm", "encounter_meeting.one", "encounter_meeting.other")
+                        .page("/encounters/{id}")
+                        .listedOn("/initiatives/{id}/encounters")
+                        .titledBy("name")
+                        .linkedBy("encounter", 120, encounters::get)
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
                         ENCOUNTER,
                         Set.of(CONVENED, "business.encounter-changed"),
                         List.of(ENCOUNTER),
@@ -51,7 +86,7 @@ class EncounterRecords implements TrailedRecords {
                         LAST,
                         encounters("name, kind, first_day AS \"firstDay\", last_day AS \"lastDay\""),
                         Reading::unlessErased),
-                new Kind(
+                new Comparison(
                                 ENCOUNTER,
                                 Set.of(CONVENED, "business.encounter-changed"),
                                 List.of(ENCOUNTER),
@@ -60,7 +95,7 @@ class EncounterRecords implements TrailedRecords {
                                 encounters("purpose, place, agenda, CASE WHEN rules ~ '\\S' THEN rules END AS rules"),
                                 Reading::unlessErased)
                         .since(ANNOUNCED.toArray(String[]::new)),
-                new Kind(
+                new Comparison(
                         ENCOUNTER,
                         STANDS.keySet(),
                         List.of(ENCOUNTER),
@@ -69,7 +104,7 @@ class EncounterRecords implements TrailedRecords {
                         encounters("status, summary"),
                         EncounterRecords::concluded),
                 // under whatever name a firm that was merged stands on the list, its answer is that of the other since
-                new Kind(
+                new Comparison(
                                 "guest",
                                 ANSWERED.keySet(),
                                 List.of(ENCOUNTER, EncounterTrail.FIRM),

@@ -1,17 +1,27 @@
 package org.hito.firms.need;
 
+import static org.hito.audit.Comparison.AUTHOR;
+import static org.hito.audit.Comparison.UNTOLD;
+import static org.hito.audit.record.ReadRule.TEAM;
+
 import java.util.List;
 import java.util.Set;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.Comparison.Rows;
 import org.hito.audit.ErasedWords;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Survivors;
 import org.hito.audit.record.TrailedRows;
-import org.hito.organisation.register.Survivors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds what firms said they need, and what the answers brought them. */
+/** Declares the needs of firms, the answers to them and their outcomes. */
 @Component
-class NeedRecords implements TrailedRecords {
+class NeedRecords implements RecordDeclaration {
 
     private static final String NEED = "need";
     private static final String FIRM = "organisation";
@@ -24,16 +34,40 @@ class NeedRecords implements TrailedRecords {
 
     private final TrailedRows rows;
     private final JdbcClient jdbc;
+    private final Needs needs;
 
-    NeedRecords(TrailedRows rows, JdbcClient jdbc) {
+    NeedRecords(TrailedRows rows, JdbcClient jdbc, Needs needs) {
         this.rows = rows;
         this.jdbc = jdbc;
+        this.needs = needs;
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
         return List.of(
-                new Kind(
+                RecordType.of("need", "business_need")
+                        .parts("business_answer", "business_outcome")
+                        .readableBy(TEAM)
+                        .events(
+                                "business.need-answered",
+                                "business.need-dropped",
+                                "business.need-not-answered",
+                                "business.need-recorded",
+                                "business.need-told",
+                                "business.outcome-told")
+                        .ownedBy("initiative")
+                        .referencesOrganisation("organisation")
+                        .page("/needs/{id}")
+                        .listedOn("/initiatives/{id}/needs")
+                        .titledByNameOf("organisation", "organisation")
+                        .linkedBy("need", 110, needs::get)
+                        .shownOn(PageContent.known("/needs/{id}", "SELECT '/actors/' || organisation FROM business_need WHERE id = :id AND organisation IS NOT NULL", "organisation"))
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
                         NEED,
                         Set.of(TOLD, RECORDED, DROPPED),
                         List.of(NEED),
@@ -41,7 +75,7 @@ class NeedRecords implements TrailedRecords {
                         Match.LAST,
                         of("SELECT id AS need, initiative, what FROM business_need"),
                         (event, what) -> event.equals(DROPPED) ? null : ErasedWords.areMarkedIn(what) ? UNTOLD : what),
-                new Kind(
+                new Comparison(
                                 NEED,
                                 Set.of(TOLD, RECORDED),
                                 List.of(NEED),
@@ -50,7 +84,7 @@ class NeedRecords implements TrailedRecords {
                                 of("SELECT id AS need, initiative, organisation FROM business_need"),
                                 new Survivors(jdbc))
                         .since(FIRM),
-                new Kind(
+                new Comparison(
                                 NEED,
                                 Set.of(TOLD, RECORDED),
                                 List.of(NEED),
@@ -58,7 +92,7 @@ class NeedRecords implements TrailedRecords {
                                 Match.COPY,
                                 of("SELECT id AS need, initiative, area, source, said_on AS day FROM business_need"))
                         .since(SAID.toArray(String[]::new)),
-                new Kind(
+                new Comparison(
                                 NEED,
                                 Set.of("business.need-answered", "business.need-not-answered"),
                                 List.of(NEED, "answer"),
@@ -73,7 +107,7 @@ class NeedRecords implements TrailedRecords {
                                 Reading::unlessErased)
                         .since(ANSWERED.toArray(String[]::new))
                         .alwaysEntered(),
-                new Kind(
+                new Comparison(
                         NEED,
                         Set.of("business.outcome-told"),
                         List.of(NEED),

@@ -5,7 +5,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.document.EvidenceOfRecords;
 import org.hito.firms.need.Need;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +13,7 @@ import org.springframework.stereotype.Component;
 
 /** Rows of networks, each read whole. What was recorded once stays; only a membership gets an end. */
 @Component
-class FirmNetworkTable implements EvidenceOfRecords {
+class FirmNetworkTable {
 
     private static final Rows<FirmNetwork> ROW = Rows.of(FirmNetwork.class);
 
@@ -143,17 +142,5 @@ class FirmNetworkTable implements EvidenceOfRecords {
                     .params(it.id(), firm.id())
                     .update();
         }
-    }
-
-    @Override
-    public boolean names(UUID initiative, UUID document) {
-        return jdbc.sql(
-                        """
-                        SELECT EXISTS (SELECT 1 FROM business_network_event e JOIN business_network n ON n.id = e.network
-                          WHERE n.initiative = ? AND ? = ANY (e.evidence))
-                        """)
-                .params(initiative, document.toString())
-                .query(Boolean.class)
-                .single();
     }
 }

@@ -1,26 +1,40 @@
 package org.hito.firms.service;
 
-import static org.hito.audit.TrailedRecords.Match.COPY;
-import static org.hito.audit.TrailedRecords.Match.EACH;
-import static org.hito.audit.TrailedRecords.Match.LAST;
+import static org.hito.audit.Comparison.AUTHOR;
+import static org.hito.audit.Comparison.Match.COPY;
+import static org.hito.audit.Comparison.Match.EACH;
+import static org.hito.audit.Comparison.Match.LAST;
+import static org.hito.audit.Comparison.STATUS;
+import static org.hito.audit.Comparison.UNTOLD;
+import static org.hito.audit.record.ReadRule.READERS;
+import static org.hito.audit.record.ReadRule.TEAM;
+import static org.hito.audit.record.RetentionClass.MONEY;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.Comparison.Rows;
 import org.hito.audit.ErasedWords;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.record.EntryLinks;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.PagePath;
-import org.hito.audit.record.SummaryPages;
+import org.hito.audit.record.ReadRule;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Summary;
+import org.hito.audit.record.Survivors;
 import org.hito.audit.record.TrailedRows;
-import org.hito.organisation.register.Survivors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds which services were given, what firms were to pay for them and what they paid. */
+/** Declares the services of an initiative, their deliveries to firms, and what firms were charged and paid. */
 @Component
-class ChargeRecords implements TrailedRecords, SummaryPages {
+class ChargeRecords implements RecordDeclaration {
 
     private static final String DELIVERY = "delivery";
     private static final String CHARGE = "charge";
@@ -42,16 +56,71 @@ class ChargeRecords implements TrailedRecords, SummaryPages {
 
     private final TrailedRows rows;
     private final JdbcClient jdbc;
+    private final Services services;
+    private final ChargeList chargeList;
 
-    ChargeRecords(TrailedRows rows, JdbcClient jdbc) {
+    ChargeRecords(TrailedRows rows, JdbcClient jdbc, Services services, ChargeList chargeList) {
         this.rows = rows;
         this.jdbc = jdbc;
+        this.services = services;
+        this.chargeList = chargeList;
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
         return List.of(
-                new Kind(
+                RecordType.of("service", "cluster_service")
+                        .readableBy(READERS)
+                        .events("actor.service-registered", "actor.service-retired")
+                        .retainedAs(MONEY, "actor.service-registered", "actor.service-retired")
+                        .ownedBy("initiative")
+                        .page("/services/{id}")
+                        .listedOn("/initiatives/{id}/services")
+                        .titledBy("name")
+                        .linkedBy(EntryLinks.idOrSubject("service", "actor.service-"), 90, services::get),
+                RecordType.of("service-override", "service_override")
+                        .readableBy(READERS)
+                        .events(
+                                "actor.service-override-asked",
+                                "actor.service-override-granted",
+                                "actor.service-override-refused")
+                        .retainedAs(MONEY)
+                        .referencesOrganisation("organisation")
+                        .page("/service-overrides/{id}")
+                        .titledByNameOf("organisation", "organisation"),
+                RecordType.of("charge", "service_delivery")
+                        .parts("service_charge_change", "service_payment")
+                        .readableBy(TEAM)
+                        .events(
+                                "actor.charge-corrected",
+                                "actor.charge-written-off",
+                                "actor.payment-promised",
+                                "actor.service-paid")
+                        .events(ReadRule.DELIVERY, "actor.service-delivered")
+                        .retainedAs(MONEY)
+                        .ownedBy("(SELECT initiative FROM cluster_service WHERE id = it.service)")
+                        .referencesOrganisation("organisation")
+                        .page("/charges/{id}")
+                        .page("/service-deliveries/{id}")
+                        .titledBy("""
+                                (SELECT s.name || ' · ' || o.name FROM cluster_service s, organisation o
+                                  WHERE s.id = it.service AND o.id = it.organisation)
+                                """)
+                        .linkedBy("delivery", 80, chargeList::get)
+                        .files(PageFiles.of("/charges/{id}", """
+                                SELECT d.id, s.initiative, p.evidence AS files
+                                FROM cluster_service s JOIN service_delivery d ON d.service = s.id JOIN service_payment p ON p.delivery = d.id
+                                """))
+                        .shownOn(PageContent.list("/charges", "charge", "payment"))
+                        .shownOn(PageContent.known("/actors/{id}", "SELECT '/charges/' || id FROM service_delivery WHERE organisation = :id", "charge", "payment"))
+                        .shownOn(PageContent.known("/charges/{id}", "SELECT '/actors/' || organisation FROM service_delivery WHERE id = :id", "organisation"))
+                        .shownOn(this::summary)
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
                         CHARGE,
                         Set.of("actor.service-delivered", "actor.charge-corrected"),
                         List.of(DELIVERY),
@@ -63,14 +132,14 @@ class ChargeRecords implements TrailedRecords, SummaryPages {
                                   d.price_pay_by AS "payBy"
                                 """
                                         + OF_SERVICE)),
-                new Kind(
+                new Comparison(
                         CHARGE,
                         Set.of("actor.service-delivered"),
                         List.of(DELIVERY),
                         List.of("day", AUTHOR),
                         LAST,
                         of("SELECT d.id AS delivery, s.initiative, d.day, d.recorded_by AS actor" + OF_SERVICE)),
-                new Kind(
+                new Comparison(
                         CHARGE,
                         Set.of("actor.charge-written-off", "actor.charge-corrected"),
                         List.of(DELIVERY),
@@ -80,7 +149,7 @@ class ChargeRecords implements TrailedRecords, SummaryPages {
                                 "SELECT d.id AS delivery, s.initiative, CASE WHEN d.written_off THEN 'WRITTEN_OFF' END AS status"
                                         + OF_SERVICE),
                         (event, value) -> event.endsWith("-off") ? "WRITTEN_OFF" : null),
-                new Kind(
+                new Comparison(
                         CHARGE,
                         Set.of("actor.service-delivered"),
                         List.of(DELIVERY),
@@ -88,7 +157,7 @@ class ChargeRecords implements TrailedRecords, SummaryPages {
                         COPY,
                         of("SELECT d.id AS delivery, s.initiative, d.organisation" + OF_SERVICE),
                         new Survivors(jdbc)),
-                new Kind(
+                new Comparison(
                                 CHARGE,
                                 Set.of("actor.service-delivered"),
                                 List.of(DELIVERY),
@@ -100,7 +169,7 @@ class ChargeRecords implements TrailedRecords, SummaryPages {
                                 Reading::unlessErased)
                         .since(GIVEN.toArray(String[]::new)),
                 // each time that something else was due, and each promise
-                new Kind(
+                new Comparison(
                                 CHARGE,
                                 CHANGED.keySet(),
                                 List.of(DELIVERY),
@@ -115,7 +184,7 @@ class ChargeRecords implements TrailedRecords, SummaryPages {
                                                 + " JOIN service_charge_change c ON c.delivery = d.id ORDER BY c.number"),
                                 new Changes())
                         .since("amountBefore", "payByBefore", "grounds"),
-                new Kind(
+                new Comparison(
                                 "service",
                                 Set.of("actor.service-retired"),
                                 List.of("id"),
@@ -127,7 +196,7 @@ class ChargeRecords implements TrailedRecords, SummaryPages {
                                         "SELECT id, initiative, retired_at AS \"retiredAt\" FROM cluster_service"))
                         .since("retiredAt")
                         .alwaysEntered(),
-                new Kind(
+                new Comparison(
                                 "service",
                                 Set.of("actor.service-registered"),
                                 List.of("id"),
@@ -139,7 +208,7 @@ class ChargeRecords implements TrailedRecords, SummaryPages {
                                         "SELECT id, initiative, name AS service, line, charging, price, currency, description FROM cluster_service"),
                                 Reading::unlessErased)
                         .since("description"),
-                new Kind(
+                new Comparison(
                                 PAYMENT,
                                 Set.of("actor.service-paid"),
                                 List.of(PAYMENT),
@@ -152,8 +221,7 @@ class ChargeRecords implements TrailedRecords, SummaryPages {
     }
 
     /** A payment that was moved is missed where it was made, too. */
-    @Override
-    public Optional<Summary> summary(String page) {
+    private Optional<Summary> summary(String page) {
         return ONE.thing(page)
                 .map(charge -> new Summary(
                         Set.of(),

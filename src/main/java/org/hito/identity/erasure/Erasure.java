@@ -13,6 +13,8 @@ import org.hito.audit.EraseValues;
 import org.hito.audit.ErasedWords;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.audit.record.RecordTypes;
+import org.hito.audit.record.RetentionClass;
 import org.hito.identity.erasure.ErasablePeople.Known;
 import org.hito.identity.erasure.WordsOfPerson.Verdict;
 import org.hito.platform.CommunityCalendar;
@@ -52,18 +54,19 @@ public class Erasure {
             return this == DECISIONS || this == MONEY;
         }
 
+        static Place of(RetentionClass retained) {
+            return retained == RetentionClass.MONEY ? MONEY : DECISIONS;
+        }
+
+        /** For a table that the law does not keep. */
         static Place of(String table, boolean past, boolean sealed) {
-            return KeptFor.DECISIONS.hasTable(table)
-                    ? DECISIONS
-                    : KeptFor.MONEY.hasTable(table)
-                            ? MONEY
-                            : sealed
-                                    ? SEALED
-                                    : past
-                                            ? EARLIER
-                                            : table.startsWith("notification_")
-                                                    ? MAILS
-                                                    : table.endsWith("_draft") ? DRAFTS : RECORDS;
+            if (sealed) {
+                return SEALED;
+            }
+            if (past) {
+                return EARLIER;
+            }
+            return table.startsWith("notification_") ? MAILS : table.endsWith("_draft") ? DRAFTS : RECORDS;
         }
     }
 
@@ -126,6 +129,7 @@ public class Erasure {
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final ApplicationEventPublisher events;
+    private final RecordTypes types;
 
     Erasure(
             ObjectProvider<ErasablePeople> people,
@@ -138,7 +142,8 @@ public class Erasure {
             Trail trail,
             CommunityCalendar calendar,
             Clock clock,
-            ApplicationEventPublisher events) {
+            ApplicationEventPublisher events,
+            RecordTypes types) {
         this.people = people;
         this.words = words;
         this.traces = traces;
@@ -150,6 +155,7 @@ public class Erasure {
         this.calendar = calendar;
         this.clock = clock;
         this.events = events;
+        this.types = types;
     }
 
     @Transactional(readOnly = true)
@@ -187,10 +193,10 @@ public class Erasure {
         TrailEntry account = ErasureAccount.in(entry, verdict, traces.of(erased), calendar);
         of(kind).forget(id, verdict.acts() > 0 ? null : mark);
         trail.record(account);
-        values.erase(erased, KeptFor.stayingEvents(), why(kind, id, ground));
+        values.erase(erased, List.copyOf(types.retainedEvents().keySet()), why(kind, id, ground));
         if (!erased.none()) {
             jdbc.sql("SELECT keeping_erase(?, ?, ?)")
-                    .params(erased.inDatabase(), mark, KeptFor.stayingTables())
+                    .params(erased.inDatabase(), mark, "^(" + String.join("|", types.retainedTables().keySet()) + ")$")
                     .query((row, n) -> n)
                     .list();
         }

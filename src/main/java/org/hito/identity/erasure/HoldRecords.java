@@ -1,21 +1,29 @@
 package org.hito.identity.erasure;
 
+import static org.hito.audit.Comparison.AUTHOR;
+import static org.hito.audit.Comparison.UNTOLD;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.hito.audit.AuditStream;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Row;
+import org.hito.audit.Comparison.Rows;
 import org.hito.audit.ErasedWords;
-import org.hito.audit.TrailedRecords;
 import org.hito.audit.record.PagePath;
-import org.hito.audit.record.SummaryPages;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Summary;
 import org.hito.audit.record.TrailedRows;
 import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds what stops the erasing of people, and what was lifted. */
+/** Declares legal holds, which stop the erasure of a person, and the erasures themselves. */
 @Component
-class HoldRecords implements TrailedRecords, SummaryPages {
+class HoldRecords implements RecordDeclaration {
 
     private static final String HOLD = "hold";
     private static final String GROUNDS = "grounds";
@@ -31,9 +39,17 @@ class HoldRecords implements TrailedRecords, SummaryPages {
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
         return List.of(
-                new Kind(
+                RecordType.of("hold", "keeping_hold")
+                        .events("keeping.data-erased", "keeping.hold-lifted", "keeping.hold-set")
+                        .shownOn(this::summary)
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
                                 HOLD,
                                 Set.of(SET),
                                 List.of(HOLD),
@@ -43,7 +59,7 @@ class HoldRecords implements TrailedRecords, SummaryPages {
                                         "SELECT id AS hold, about AS person, grounds, set_by AS actor, set_at AS \"setAt\" FROM keeping_hold"),
                                 HoldRecords::said)
                         .since(GROUNDS, "setAt"),
-                new Kind(
+                new Comparison(
                                 HOLD,
                                 Set.of(LIFTED),
                                 List.of(HOLD),
@@ -71,8 +87,7 @@ class HoldRecords implements TrailedRecords, SummaryPages {
                 .toList();
     }
 
-    @Override
-    public Optional<Summary> summary(String page) {
+    private Optional<Summary> summary(String page) {
         return PastMoment.read() == null
                         && (page.equals(ALL) || ERASURE.thing(page).isPresent())
                 ? Optional.of(new Summary(AuditStream.SYSTEM, Set.of(HOLD)))

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import org.hito.audit.EraseValues;
 import org.hito.audit.ErasedWords;
+import org.hito.audit.record.RecordTypes;
+import org.hito.audit.record.RetentionClass;
 import org.hito.identity.erasure.Erasure.Place;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -17,10 +19,12 @@ class TracesOfPerson {
 
     private final EraseValues values;
     private final JdbcClient jdbc;
+    private final RecordTypes types;
 
-    TracesOfPerson(EraseValues values, JdbcClient jdbc) {
+    TracesOfPerson(EraseValues values, JdbcClient jdbc, RecordTypes types) {
         this.values = values;
         this.jdbc = jdbc;
+        this.types = types;
     }
 
     /**
@@ -41,7 +45,11 @@ class TracesOfPerson {
         values.find(words, List.of()).forEach(it -> add(found, new Trace(place(it.event()), 1, it.at())));
         if (!words.none()) {
             jdbc.sql("SELECT * FROM keeping_look(?)").param(words.inDatabase()).query(row -> {
-                Place place = Place.of(row.getString("name"), row.getBoolean("past"), row.getBoolean("sealed"));
+                String table = row.getString("name");
+                RetentionClass retained = types.retainedTables().get(table);
+                Place place = retained == null
+                        ? Place.of(table, row.getBoolean("past"), row.getBoolean("sealed"))
+                        : Place.of(retained);
                 add(found, new Trace(place, row.getLong("counted"), null));
             });
         }
@@ -52,9 +60,8 @@ class TracesOfPerson {
         found.merge(one.place, one, Trace::and);
     }
 
-    private static Place place(String event) {
-        return KeptFor.stayingEvents().stream().noneMatch(event::startsWith)
-                ? Place.HISTORIES
-                : KeptFor.MONEY.hasEvent(event) ? Place.MONEY : Place.DECISIONS;
+    private Place place(String event) {
+        RetentionClass retained = types.retainedEvents().get(event);
+        return retained == null ? Place.HISTORIES : Place.of(retained);
     }
 }

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.audit.record.RecordTypes;
 import org.hito.identity.erasure.ErasablePeople.Known;
 import org.hito.identity.erasure.Erasure.Shared;
 import org.hito.identity.erasure.Erasure.Why;
@@ -27,8 +28,9 @@ class WordsOfPerson {
 
     /** SQL for the names and addresses of everybody but the ids in {@code :own}. */
     private final String others;
+    private final RecordTypes types;
 
-    WordsOfPerson(JdbcClient jdbc, Clock clock, List<Namesakes> namesakes) {
+    WordsOfPerson(JdbcClient jdbc, Clock clock, List<Namesakes> namesakes, RecordTypes types) {
         this.jdbc = jdbc;
         this.clock = clock;
         this.others = namesakes.stream()
@@ -37,6 +39,7 @@ class WordsOfPerson {
                         "",
                         "(SELECT id, display_name AS name, email AS mail, NULL::text AS phone FROM person",
                         ") known WHERE id <> ALL (:own)"));
+        this.types = types;
     }
 
     /**
@@ -110,10 +113,10 @@ class WordsOfPerson {
         return jdbc.sql(
                         """
                         SELECT count(*), max(e.at) FROM audit_entry e LEFT JOIN audit_value v USING (stream, seq)
-                        WHERE EXISTS (SELECT 1 FROM unnest(:staying) kept WHERE starts_with(e.event, kept)) AND e.at > :since
+                        WHERE e.event = ANY (:staying) AND e.at > :since
                           AND (e.actor = ANY (:own) OR EXISTS (SELECT 1 FROM unnest(:own) id WHERE position(id::text IN v.data) > 0))
                         """)
-                .param("staying", KeptFor.stayingEvents().toArray(String[]::new))
+                .param("staying", types.retainedEvents().keySet().toArray(String[]::new))
                 .param("own", own.toArray(UUID[]::new))
                 .param(
                         "since",

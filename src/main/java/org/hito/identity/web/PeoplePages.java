@@ -16,6 +16,7 @@ import org.hito.identity.Tokens;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.PastMoment;
+import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -84,6 +85,7 @@ class PeoplePages {
         return "identity/people";
     }
 
+    @TodayOnly
     @GetMapping("/new")
     String blank(Model model) {
         people.require(Role.ADMINISTRATOR);

@@ -1,14 +1,20 @@
 package org.hito.operation.founding;
 
+import static org.hito.audit.Comparison.UNTOLD;
+import static org.hito.audit.record.ReadRule.READERS;
+
 import java.util.List;
 import java.util.Set;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds who was appointed to direct what operates, until when, and when the rest of it was founded. */
+/** Declares the founding of the operation: its director, advisers and working groups. */
 @Component
-class AppointmentRecords implements TrailedRecords {
+class AppointmentRecords implements RecordDeclaration {
 
     private static final String ADVISERS_NAMED = "operation.advisers-named";
     private static final String DIRECTOR_APPOINTED = "operation.director-appointed";
@@ -23,9 +29,19 @@ class AppointmentRecords implements TrailedRecords {
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
         return List.of(
-                new Kind(
+                RecordType.of("founding", "operation_founding")
+                        .parts("operation_appointment")
+                        .readableBy(READERS)
+                        .events("operation.advisers-named", "operation.director-appointed", "operation.groups-founded")
+                        .processes(READERS, "founding")
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
                         "initiative",
                         Set.of(DIRECTOR_APPOINTED),
                         List.of(),
@@ -56,7 +72,7 @@ class AppointmentRecords implements TrailedRecords {
     }
 
     /** Without an entry only what was there already as somebody looked is founded. */
-    private Kind founded(Founded thing, String event) {
+    private Comparison founded(Founded thing, String event) {
         return founded(
                         Set.of(event),
                         List.of(),
@@ -65,8 +81,8 @@ class AppointmentRecords implements TrailedRecords {
     }
 
     /** What was founded stays on the list, unless its initiative was said to stand elsewhere since. */
-    private Kind gone(Founded thing, String event) {
-        return new Kind(
+    private Comparison gone(Founded thing, String event) {
+        return new Comparison(
                         "initiative",
                         Set.of(event, PLACED_ANEW),
                         List.of(),
@@ -84,8 +100,8 @@ class AppointmentRecords implements TrailedRecords {
                 .since("foundedAt");
     }
 
-    private Kind founded(Set<String> events, List<String> ids, String which) {
-        return new Kind(
+    private Comparison founded(Set<String> events, List<String> ids, String which) {
+        return new Comparison(
                         "initiative",
                         events,
                         ids,

@@ -1,14 +1,22 @@
 package org.hito.operation.outreach;
 
+import static org.hito.audit.Comparison.AUTHOR;
+import static org.hito.audit.record.ReadRule.READERS;
+
 import java.util.List;
 import java.util.Set;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.record.PageFiles;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds what an initiative told whom. */
+/** Declares the communications of an initiative. */
 @Component
-class CommunicationRecords implements TrailedRecords {
+class CommunicationRecords implements RecordDeclaration {
 
     private static final List<String> LATER = List.of("means", "documents", "recordedAt");
 
@@ -19,8 +27,18 @@ class CommunicationRecords implements TrailedRecords {
     }
 
     @Override
-    public List<Kind> kinds() {
-        return List.of(new Kind(
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("communication", "operation_communication")
+                        .readableBy(READERS)
+                        .events("operation.communicated")
+                        .listedOn("/initiatives/{id}/communications")
+                        .files(PageFiles.of("/initiatives/{id}/communications", "SELECT initiative AS id, initiative, material AS files FROM operation_communication"))
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(new Comparison(
                         "communication",
                         Set.of("operation.communicated"),
                         List.of("id"),

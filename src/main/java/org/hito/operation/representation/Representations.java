@@ -3,7 +3,6 @@ package org.hito.operation.representation;
 import java.sql.Timestamp;
 import java.util.List;
 import java.util.UUID;
-import org.hito.document.EvidenceOfRecords;
 import org.hito.platform.NotFound;
 import org.hito.platform.Rows;
 import org.hito.platform.StateMoved;
@@ -14,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The register; what was recorded once stays. */
 @Component
-class Representations implements EvidenceOfRecords {
+class Representations {
 
     private static final Rows<Representation> ROW = Rows.of(Representation.class);
 
@@ -55,16 +54,6 @@ class Representations implements EvidenceOfRecords {
     boolean exists(UUID id) {
         return jdbc.sql("SELECT EXISTS (SELECT 1 FROM operation_representation WHERE id = ?)")
                 .param(id)
-                .query(Boolean.class)
-                .single();
-    }
-
-    /** Whether a document stands behind something that was recorded, in any version. */
-    @Override
-    public boolean names(UUID initiative, UUID document) {
-        return jdbc.sql(
-                        "SELECT EXISTS (SELECT 1 FROM operation_representation WHERE initiative = ? AND ? = ANY (evidence))")
-                .params(initiative, document.toString())
                 .query(Boolean.class)
                 .single();
     }

@@ -1,22 +1,33 @@
 package org.hito.operation.year;
 
+import static org.hito.audit.Comparison.EVIDENCE;
+import static org.hito.audit.record.RetentionClass.DECISIONS;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
-import org.hito.audit.TrailedRecords;
-import org.hito.audit.record.SummaryPages;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.Comparison.Row;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.Comparison.Share;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Summary;
 import org.hito.audit.record.TrailedRows;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds what bodies and advisers were given of a year: the entry by which they were asked has the fingerprint. */
+/** Declares the yearly plans and reports that bodies and advisers were given. The entry of the request has their hash. */
 @Component
-class PaperRecords implements TrailedRecords, SummaryPages {
+class PaperRecords implements RecordDeclaration {
 
     static final String PAPER = "year-paper";
 
@@ -62,13 +73,23 @@ class PaperRecords implements TrailedRecords, SummaryPages {
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("year-paper", "operation_paper")
+                        .retainedAs(DECISIONS)
+                        .shownOn(PageContent.attached("/rounds/{id}", "year-paper"))
+                        .shownOn(PageContent.attached("/opinions/{id}", "year-paper"))
+                        .shownOn(this::summary)
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
         return Stream.of(Asked.values())
                 .flatMap(it -> Stream.of(told(it), toldBefore(it)))
                 .toList();
     }
 
-    private Kind told(Asked asked) {
+    private Comparison told(Asked asked) {
         Rows there = rows.of(
                 "{id}",
                 PATH,
@@ -78,7 +99,7 @@ class PaperRecords implements TrailedRecords, SummaryPages {
                 FROM operation_paper p JOIN operation_year y ON y.id = p.year WHERE %5$s
                 """
                         .formatted(asked.id, YearPapers.PATH, FINGERPRINT, MISNAMED, asked.which));
-        return new Kind(
+        return new Comparison(
                         PAPER,
                         Set.of(asked.event),
                         List.of(asked.id),
@@ -91,7 +112,7 @@ class PaperRecords implements TrailedRecords, SummaryPages {
     }
 
     /** Earlier versions entered the fingerprint by the name of the paper alone. That somebody was asked at all, each version did. */
-    private Kind toldBefore(Asked asked) {
+    private Comparison toldBefore(Asked asked) {
         String query = asked == Asked.COUNCIL
                 ? """
                 SELECT i.initiative, i.id AS item, coalesce(%1$s, substring(i.papers FROM '%3$s'), '') AS path,
@@ -106,7 +127,7 @@ class PaperRecords implements TrailedRecords, SummaryPages {
                 SELECT y.initiative, p.request, %1$s AS path, jsonb_build_array(%2$s) AS "evidence:json"
                 FROM operation_paper p JOIN operation_year y ON y.id = p.year WHERE p.request IS NOT NULL
                 """;
-        return new Kind(
+        return new Comparison(
                         PAPER,
                         Set.of(asked.event),
                         List.of(asked.id),
@@ -184,8 +205,7 @@ class PaperRecords implements TrailedRecords, SummaryPages {
     }
 
     /** The page of a paper, and those of a year that list them. */
-    @Override
-    public Optional<Summary> summary(String page) {
+    private Optional<Summary> summary(String page) {
         return YearPapers.initiative(page)
                 .map(it -> new Summary(
                         AuditStream.initiative(it),

@@ -2,7 +2,11 @@ package org.hito.operation.year;
 
 import java.util.List;
 import java.util.Set;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.springframework.stereotype.Component;
 
@@ -11,7 +15,7 @@ import org.springframework.stereotype.Component;
  * module that knows both.
  */
 @Component
-class StartingPointRecords implements TrailedRecords {
+class StartingPointRecords implements RecordDeclaration {
 
     private final TrailedRows rows;
 
@@ -20,8 +24,14 @@ class StartingPointRecords implements TrailedRecords {
     }
 
     @Override
-    public List<Kind> kinds() {
-        return List.of(new Kind(
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.withoutTable("starting-point")
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(new Comparison(
                 "starting-point",
                 Set.of("results.starting-point-frozen"),
                 List.of("work", "indicator"),

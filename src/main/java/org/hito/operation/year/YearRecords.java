@@ -1,14 +1,25 @@
 package org.hito.operation.year;
 
+import static org.hito.audit.Comparison.STATUS;
+import static org.hito.audit.record.ReadRule.READERS;
+
 import java.util.List;
 import java.util.Set;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.HistoryEntry;
+import org.hito.audit.record.EntryLinks.Link;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds which years an initiative has, and how those stand whose plan was decided. */
+/** Declares operating years and their actions. */
 @Component
-class YearRecords implements TrailedRecords {
+class YearRecords implements RecordDeclaration {
 
     private static final String YEAR = "year";
     private static final String BEGUN = "operation.year-begun";
@@ -26,9 +37,39 @@ class YearRecords implements TrailedRecords {
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
         return List.of(
-                new Kind(
+                RecordType.of("operation-year", "operation_year")
+                        .parts("operation_action")
+                        .readableBy(READERS)
+                        .events(
+                                "operation.action-did-not-wait",
+                                "operation.action-link-made",
+                                "operation.action-link-withdrawn",
+                                "operation.action-moved",
+                                "operation.action-told-by-owner",
+                                "operation.action-told",
+                                "operation.year-begun",
+                                "operation.year-closed",
+                                "operation.year-decided",
+                                "operation.year-ended")
+                        .processes(READERS, "operating-year")
+                        .otherLinks(YearRecords::links)
+                        .comparedBy(this::comparisons));
+    }
+
+    private static List<Link> links(HistoryEntry entry) {
+        Object year = entry.data() == null ? null : entry.data().get(YEAR);
+        return new AuditStream(entry.stream())
+                .initiative()
+                .filter(it -> year != null && entry.event().startsWith("operation.year-"))
+                .map(it -> List.of(new Link("years", "/initiatives/" + it + "/years/" + year)))
+                .orElse(List.of());
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
                                 "operation-year",
                                 Set.of(BEGUN),
                                 List.of(YEAR),
@@ -37,7 +78,7 @@ class YearRecords implements TrailedRecords {
                                 years("SELECT initiative, year, first_quarter AS \"firstQuarter\" FROM operation_year"))
                         .since("firstQuarter"),
                 // while a year is planned its goal is what the form says
-                new Kind(
+                new Comparison(
                                 "operation-year",
                                 Set.of(
                                         BEGUN,
@@ -56,7 +97,7 @@ class YearRecords implements TrailedRecords {
                                 Reading::unlessErased)
                         .since(STANDING.toArray(String[]::new)),
                 // it stands as those moments say, which no entry has to repeat
-                new Kind(
+                new Comparison(
                         "operation-year",
                         Set.of(BEGUN),
                         List.of(YEAR),
@@ -70,7 +111,7 @@ class YearRecords implements TrailedRecords {
                                 """),
                         (event, value) -> null),
                 // while it goes on, its reports are entries of their own
-                new Kind(
+                new Comparison(
                                 "operation-year",
                                 Set.of("operation.year-closed", "operation.year-ended"),
                                 List.of(YEAR),
@@ -82,7 +123,7 @@ class YearRecords implements TrailedRecords {
                                         """))
                         .since(REPORTED),
                 // the year that is not closed rests with its initiative
-                new Kind(
+                new Comparison(
                         "operation-year",
                         Set.of(HELD, "initiative.resumed"),
                         List.of(),

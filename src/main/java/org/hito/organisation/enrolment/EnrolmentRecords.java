@@ -1,19 +1,30 @@
 package org.hito.organisation.enrolment;
 
+import static org.hito.audit.Comparison.AUTHOR;
+import static org.hito.audit.Comparison.STATUS;
+import static org.hito.audit.Comparison.UNTOLD;
+import static org.hito.audit.record.ReadRule.READERS;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.Comparison.Rows;
 import org.hito.audit.ErasedWords;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds since when firms ask to take part, and why they do or do not. */
+/** Declares the enrolments of firms, with the reasons for admitting or declining them. */
 @Component
-class EnrolmentRecords implements TrailedRecords {
+class EnrolmentRecords implements RecordDeclaration {
 
     private static final String ENROLMENT = "enrolment";
     private static final String ASKED = "actor.enrolment-requested";
@@ -63,9 +74,38 @@ class EnrolmentRecords implements TrailedRecords {
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
         return List.of(
-                new Kind(
+                RecordType.of("enrolment", "enrolment")
+                        .readableBy(READERS)
+                        .events(
+                                "actor.enrolment-declined",
+                                "actor.enrolment-dropped",
+                                "actor.enrolment-requested",
+                                "actor.firm-admitted",
+                                "actor.firm-eligible",
+                                "actor.firm-enrolled",
+                                "actor.firm-incomplete",
+                                "actor.firm-kept",
+                                "actor.firm-left-closed",
+                                "actor.firm-left",
+                                "actor.firm-not-eligible",
+                                "actor.firm-to-decide",
+                                "actor.identity-declared")
+                        .processes(READERS, "firm-enrolment")
+                        .ownedBy("initiative")
+                        .referencesOrganisation("organisation")
+                        .page("/enrolments/{id}")
+                        .listedOn("/initiatives/{id}/enrolments")
+                        .titledByNameOf("organisation", "organisation")
+                        .shownOn(PageContent.initiative("/initiatives/{id}/enrolments", "enrolment"))
+                        .shownOn(PageContent.known("/initiatives/{id}/enrolments", "SELECT '/actors/' || organisation FROM enrolment WHERE initiative = :id", "organisation"))
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
                                 ENROLMENT,
                                 STANDS.keySet(),
                                 List.of(ENROLMENT),
@@ -77,7 +117,7 @@ class EnrolmentRecords implements TrailedRecords {
                                         .map(Enum::name)
                                         .orElse(null))
                         .since(STATUS),
-                new Kind(
+                new Comparison(
                                 ENROLMENT,
                                 STANDS.keySet(),
                                 List.of(ENROLMENT),
@@ -87,7 +127,7 @@ class EnrolmentRecords implements TrailedRecords {
                                 new FirmsThatStay(jdbc))
                         .since(FirmsThatStay.FIRM)
                         .alwaysEntered(),
-                new Kind(
+                new Comparison(
                                 ENROLMENT,
                                 Set.of(ASKED),
                                 List.of(ENROLMENT),
@@ -96,7 +136,7 @@ class EnrolmentRecords implements TrailedRecords {
                                 of("requested_by AS actor"))
                         .since(AUTHOR),
                 // who named a firm in a form gives no reasons
-                new Kind(
+                new Comparison(
                                 ENROLMENT,
                                 Set.of(ASKED),
                                 List.of(ENROLMENT),
@@ -106,7 +146,7 @@ class EnrolmentRecords implements TrailedRecords {
                                 Reading::unlessErased)
                         .since("why")
                         .alwaysEntered(),
-                new Kind(
+                new Comparison(
                                 ENROLMENT,
                                 JUDGED,
                                 List.of(ENROLMENT),
@@ -114,7 +154,7 @@ class EnrolmentRecords implements TrailedRecords {
                                 Match.COPY,
                                 of("requested_by AS \"" + EnrolmentTrail.BY + "\"", " WHERE NOT proposed"))
                         .since(EnrolmentTrail.BY),
-                new Kind(
+                new Comparison(
                                 ENROLMENT,
                                 JUDGED,
                                 List.of(ENROLMENT),
@@ -122,7 +162,7 @@ class EnrolmentRecords implements TrailedRecords {
                                 Match.COPY,
                                 of("to_jsonb(reasons) AS \"reasons:json\""))
                         .since("reasons"),
-                new Kind(
+                new Comparison(
                                 ENROLMENT,
                                 ENDED,
                                 List.of(ENROLMENT),
@@ -133,7 +173,7 @@ class EnrolmentRecords implements TrailedRecords {
                 // where none is known the rules are asked with one of the register, which is not kept
                 links(" WHERE chain_link IS NOT NULL", new Links()),
                 links(" WHERE chain_link IS NULL", (event, link) -> link == null ? null : known(link)),
-                new Kind(
+                new Comparison(
                                 ENROLMENT,
                                 Set.of("actor.identity-declared"),
                                 List.of(ENROLMENT),
@@ -143,7 +183,7 @@ class EnrolmentRecords implements TrailedRecords {
                                 new Identities())
                         .since(IDENTITY.toArray(String[]::new))
                         .alwaysEntered(),
-                new Kind(
+                new Comparison(
                                 ENROLMENT,
                                 Set.of(
                                         "actor.enrolment-requested",
@@ -156,7 +196,7 @@ class EnrolmentRecords implements TrailedRecords {
                                 Match.COPY,
                                 of("requested_at AS \"requestedAt\""))
                         .since(REQUESTED),
-                new Kind(
+                new Comparison(
                                 ENROLMENT,
                                 ENDED,
                                 List.of(ENROLMENT),
@@ -168,8 +208,8 @@ class EnrolmentRecords implements TrailedRecords {
                         .alwaysEntered());
     }
 
-    private Kind links(String which, Reading reading) {
-        return new Kind(
+    private Comparison links(String which, Reading reading) {
+        return new Comparison(
                         ENROLMENT,
                         STANDS.keySet(),
                         List.of(ENROLMENT),

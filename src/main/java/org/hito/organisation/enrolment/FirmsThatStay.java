@@ -5,9 +5,9 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.hito.audit.TrailedRecords;
-import org.hito.audit.TrailedRecords.Reading;
-import org.hito.organisation.register.Survivors;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.record.Survivors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -34,7 +34,7 @@ final class FirmsThatStay implements Reading {
     public @Nullable Object of(String event, @Nullable Object firm) {
         return firm != null && (event.equals(ADMITTED) || EnrolmentRecords.ENDED.contains(event))
                 ? survivors.of(event, firm)
-                : TrailedRecords.UNTOLD;
+                : Comparison.UNTOLD;
     }
 
     /** Nothing is told of those that went with their firm. */

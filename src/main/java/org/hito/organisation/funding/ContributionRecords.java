@@ -1,24 +1,29 @@
 package org.hito.organisation.funding;
 
-import static org.hito.audit.TrailedRecords.Match.COPY;
-import static org.hito.audit.TrailedRecords.Match.EACH;
-import static org.hito.audit.TrailedRecords.Match.LAST;
+import static org.hito.audit.Comparison.AUTHOR;
+import static org.hito.audit.Comparison.Match.COPY;
+import static org.hito.audit.Comparison.Match.EACH;
+import static org.hito.audit.Comparison.Match.LAST;
+import static org.hito.audit.Comparison.STATUS;
+import static org.hito.audit.record.ReadRule.READERS;
+import static org.hito.audit.record.RetentionClass.MONEY;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import org.hito.audit.AuditStream;
-import org.hito.audit.TrailedRecords;
-import org.hito.audit.record.PagePath;
-import org.hito.audit.record.SummaryPages;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.PageFiles;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Survivors;
 import org.hito.audit.record.TrailedRows;
-import org.hito.organisation.register.Survivors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds what was promised, received and spent. */
+/** Declares contributions: what was promised, received and spent. */
 @Component
-class ContributionRecords implements TrailedRecords, SummaryPages {
+class ContributionRecords implements RecordDeclaration {
 
     private static final String ID = "contribution";
 
@@ -26,20 +31,65 @@ class ContributionRecords implements TrailedRecords, SummaryPages {
     private static final String EXPENSE = "expense";
     private static final String RECORDED = "recordedAt";
     private static final List<String> GIVEN_IN_KIND = List.of("quantity", "unit", "valuation", "documents");
-    private static final PagePath FUNDING = new PagePath("/initiatives/{id}/funding");
+
+    private static final String OF_PROJECT =
+            "SELECT 'initiative:' || initiative, '/contributions/' || id FROM contribution WHERE project = :id";
+    private static final String OF_ORGANISATION =
+            "SELECT '/contributions/' || id FROM contribution WHERE organisation = :id";
 
     private final TrailedRows rows;
     private final JdbcClient jdbc;
+    private final ContributionList contributions;
 
-    ContributionRecords(TrailedRows rows, JdbcClient jdbc) {
+    ContributionRecords(TrailedRows rows, JdbcClient jdbc, ContributionList contributions) {
         this.rows = rows;
         this.jdbc = jdbc;
+        this.contributions = contributions;
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
         return List.of(
-                new Kind(
+                RecordType.of("contribution", "contribution")
+                        .parts("contribution_movement", "resource_plan")
+                        .readableBy(READERS)
+                        .events(
+                                "actor.contribution-changed",
+                                "actor.contribution-dropped",
+                                "actor.contribution-receipt-refused",
+                                "actor.contribution-received",
+                                "actor.contribution-recorded",
+                                "actor.contribution-spending-refused",
+                                "actor.contribution-spent",
+                                "actor.contribution-withdrawn")
+                        .retainedAs(MONEY)
+                        .ownedBy("initiative")
+                        .referencesOrganisation("organisation")
+                        .page("/contributions/{id}")
+                        .listedOn("/initiatives/{id}/funding")
+                        .titledByNameOf("organisation", "organisation")
+                        .linkedBy("contribution", 70, contributions::seen)
+                        .files(PageFiles.of("/contributions/{id}", """
+                                SELECT id, initiative, evidence AS files FROM contribution
+                                UNION ALL SELECT c.id, c.initiative, m.evidence
+                                  FROM contribution c JOIN contribution_movement m ON m.contribution = c.id AND NOT m.undone
+                                """))
+                        .shownOn(PageContent.initiative("/initiatives/{id}/funding", ID, RECEIPT, EXPENSE))
+                        .shownOn(PageContent.compared("/projects/{id}", OF_PROJECT, ID, RECEIPT, EXPENSE))
+                        .shownOn(PageContent.known("/actors/{id}", OF_ORGANISATION, ID, RECEIPT, EXPENSE))
+                        .shownOn(PageContent.known("/actors/{id}/contributions", OF_ORGANISATION, ID, RECEIPT, EXPENSE))
+                        .shownOn(PageContent.known("/contributions/{id}", "SELECT '/actors/' || organisation FROM contribution WHERE id = :id", "organisation"))
+                        .shownOn(PageContent.known("/initiatives/{id}/funding", "SELECT '/actors/' || organisation FROM contribution WHERE initiative = :id", "organisation"))
+                        .shownOn(PageContent.known("/projects/{id}", "SELECT '/actors/' || organisation FROM contribution WHERE project = :id", "organisation"))
+                        .comparedBy(this::comparisons),
+                RecordType.withoutTable("resource-plan")
+                        .readableBy(READERS)
+                        .events("actor.resources-needed"));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
                                 ID,
                                 Set.of("actor.contribution-recorded", "actor.contribution-changed"),
                                 List.of(ID),
@@ -60,7 +110,7 @@ class ContributionRecords implements TrailedRecords, SummaryPages {
                                         FROM contribution
                                         """))
                         .since("due", "from", "until", "promisedAt", "signed"),
-                new Kind(
+                new Comparison(
                                 ID,
                                 Set.of("actor.contribution-recorded", "actor.contribution-changed"),
                                 List.of(ID),
@@ -69,7 +119,7 @@ class ContributionRecords implements TrailedRecords, SummaryPages {
                                 of("SELECT id AS contribution, initiative, organisation FROM contribution"),
                                 new Survivors(jdbc))
                         .since("organisation"),
-                new Kind(
+                new Comparison(
                         ID,
                         Set.of(
                                 "actor.contribution-recorded",
@@ -84,7 +134,7 @@ class ContributionRecords implements TrailedRecords, SummaryPages {
                                 FROM contribution
                                 """),
                         (event, value) -> event.endsWith("-recorded") ? null : "WITHDRAWN"),
-                new Kind(
+                new Comparison(
                                 ID,
                                 Set.of("actor.contribution-withdrawn", "actor.contribution-dropped"),
                                 List.of(ID),
@@ -96,7 +146,7 @@ class ContributionRecords implements TrailedRecords, SummaryPages {
                                         """))
                         .since(ContributionTrail.WITHDRAWN_AT),
                 // also what a form says of having received it, without an entry of its own
-                new Kind(
+                new Comparison(
                                 ID,
                                 Set.of(
                                         "actor.contribution-recorded",
@@ -114,7 +164,7 @@ class ContributionRecords implements TrailedRecords, SummaryPages {
                                         FROM contribution c
                                         """))
                         .since("received", "project"),
-                new Kind(
+                new Comparison(
                                 ID,
                                 Set.of("actor.contribution-recorded", "actor.contribution-changed"),
                                 List.of(ID),
@@ -135,7 +185,7 @@ class ContributionRecords implements TrailedRecords, SummaryPages {
                                                         MoveContribution.form(Movement.Kind.RECEIVED),
                                                         MoveContribution.form(Movement.Kind.SPENT))))
                         .since("contributionSource", "inKind", "receivedAs", "receivedBy"),
-                new Kind(
+                new Comparison(
                                 ID,
                                 Set.of("actor.contribution-recorded", "actor.contribution-changed"),
                                 List.of(ID),
@@ -147,7 +197,7 @@ class ContributionRecords implements TrailedRecords, SummaryPages {
                                         FROM contribution
                                         """))
                         .since(GIVEN_IN_KIND.toArray(String[]::new)),
-                new Kind(
+                new Comparison(
                                 "needs",
                                 Set.of("actor.resources-needed"),
                                 List.of(),
@@ -158,7 +208,7 @@ class ContributionRecords implements TrailedRecords, SummaryPages {
                                         "initiative",
                                         "SELECT initiative, yearly_budget AS amount, currency, years, told_at AS \"toldAt\" FROM resource_plan"))
                         .since("amount", "currency", "years", "toldAt"),
-                new Kind(
+                new Comparison(
                                 RECEIPT,
                                 Set.of("actor.contribution-received"),
                                 List.of(ID),
@@ -166,7 +216,7 @@ class ContributionRecords implements TrailedRecords, SummaryPages {
                                 EACH,
                                 movements(Movement.Kind.RECEIVED))
                         .since("documents", RECORDED),
-                new Kind(
+                new Comparison(
                                 EXPENSE,
                                 Set.of("actor.contribution-spent"),
                                 List.of(ID),
@@ -174,11 +224,6 @@ class ContributionRecords implements TrailedRecords, SummaryPages {
                                 EACH,
                                 movements(Movement.Kind.SPENT))
                         .since("payee", "documents", RECORDED));
-    }
-
-    @Override
-    public Optional<Summary> summary(String page) {
-        return FUNDING.thing(page).map(it -> new Summary(AuditStream.initiative(it), Set.of(ID, RECEIPT, EXPENSE)));
     }
 
     /** What a form about the contribution itself says of having received it has no entry of its own. */

@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.audit.record.Aspect.OrganisationColumn;
+import org.hito.audit.record.RecordTypes;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -12,28 +14,12 @@ import org.springframework.stereotype.Component;
 @Component
 class MergeTable {
 
-    /** Tables with a column {@code organisation}; a test holds the list against the database. */
-    static final List<String> POINTING = List.of(
-            "actor",
-            "contribution",
-            "service_override",
-            "service_delivery",
-            "enrolment",
-            "actor_contact",
-            "results_firm_value",
-            "business_need",
-            "business_question",
-            "person",
-            "business_market_step",
-            "business_network_member",
-            "business_network_presence",
-            "business_anchor",
-            "business_pull");
-
     private final JdbcClient jdbc;
+    private final RecordTypes types;
 
-    MergeTable(JdbcClient jdbc) {
+    MergeTable(JdbcClient jdbc, RecordTypes types) {
         this.jdbc = jdbc;
+        this.types = types;
     }
 
     /** Two merges of the same organisations wait for each other, whichever is named first. */
@@ -48,12 +34,12 @@ class MergeTable {
     Map<String, Integer> move(UUID merged, UUID survivor) {
         fold(merged, survivor);
         Map<String, Integer> moved = new LinkedHashMap<>();
-        for (String table : POINTING) {
-            int rows = jdbc.sql("UPDATE " + table + " SET organisation = ? WHERE organisation = ?")
+        for (OrganisationColumn it : movedColumns()) {
+            int rows = jdbc.sql("UPDATE %1$s SET %2$s = ? WHERE %2$s = ?".formatted(it.table(), it.column()))
                     .params(survivor, merged)
                     .update();
             if (rows > 0) {
-                moved.put(table, rows);
+                moved.merge(it.table(), rows, Integer::sum);
             }
         }
         jdbc.sql(
@@ -72,6 +58,13 @@ class MergeTable {
                 .param("merged", merged)
                 .update();
         return moved;
+    }
+
+    /** The columns that record types declare as following a merge. */
+    List<OrganisationColumn> movedColumns() {
+        return types.all(OrganisationColumn.class).stream()
+                .filter(OrganisationColumn::followsMerge)
+                .toList();
     }
 
     /** Where both are actors of an initiative they become one, which knows and has committed to what either did. */

@@ -1,19 +1,27 @@
 package org.hito.organisation.register;
 
+import static org.hito.audit.Comparison.UNTOLD;
+import static org.hito.audit.record.ReadRule.READERS;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Reading;
 import org.hito.audit.ErasedWords;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Survivors;
 import org.hito.audit.record.TrailedRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds what organisations are called, in the register of the community and in each initiative, and what is known of them. */
+/** Declares organisations in the register of the community, and as actors of an initiative. */
 @Component
-class OrganisationRecords implements TrailedRecords {
+class OrganisationRecords implements RecordDeclaration {
 
     private static final String ORGANISATION = "organisation";
     private static final String MERGED = "merged";
@@ -25,16 +33,38 @@ class OrganisationRecords implements TrailedRecords {
 
     private final TrailedRows rows;
     private final JdbcClient jdbc;
+    private final Organisations organisations;
 
-    OrganisationRecords(TrailedRows rows, JdbcClient jdbc) {
+    OrganisationRecords(TrailedRows rows, JdbcClient jdbc, Organisations organisations) {
         this.rows = rows;
         this.jdbc = jdbc;
+        this.organisations = organisations;
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
         return List.of(
-                new Kind(
+                RecordType.of("organisation", "organisation")
+                        .parts("organisation_identity")
+                        .events(
+                                "actor.organisation-changed",
+                                "actor.organisation-registered",
+                                "actor.register-exported")
+                        .keepsOrganisation("merged_into", "organisation_identity.organisation")
+                        .page("/actors/{id}")
+                        .linkedBy("organisation", 170, organisations::get)
+                        .comparedBy(this::comparisons),
+                RecordType.of("actor", "actor")
+                        .readableBy(READERS)
+                        .events("actor.changed", "actor.identified", "actor.renamed")
+                        .ownedBy("initiative")
+                        .referencesOrganisation("organisation")
+                        .listedOn("/initiatives/{id}/actors"));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
                                 ORGANISATION,
                                 Set.of("actor.organisation-registered", "actor.organisation-changed", BOTH_MERGED),
                                 List.of(ORGANISATION),
@@ -52,7 +82,7 @@ class OrganisationRecords implements TrailedRecords {
                                 new Registered())
                         .since(NAME, FACTS)
                         .alwaysEntered(),
-                new Kind(
+                new Comparison(
                                 ORGANISATION,
                                 Set.of(BOTH_MERGED),
                                 List.of(MERGED),
@@ -65,7 +95,7 @@ class OrganisationRecords implements TrailedRecords {
                                 new Survivors(jdbc))
                         .since(ORGANISATION)
                         .alwaysEntered(),
-                new Kind(
+                new Comparison(
                                 ORGANISATION,
                                 Set.of(
                                         "actor.identified",

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
 import org.hito.platform.BadInput;
+import org.hito.platform.web.AsOfPaths;
 import org.hito.platform.web.Moments;
-import org.hito.platform.web.OnRecord;
 import org.hito.platform.web.Paths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -22,16 +22,18 @@ class AsItStood extends OncePerRequestFilter {
     private final Past past;
     private final AskedDay day;
     private final Moments moments;
+    private final AsOfPaths asOf;
 
-    AsItStood(Past past, AskedDay day, Moments moments) {
+    AsItStood(Past past, AskedDay day, Moments moments, AsOfPaths asOf) {
         this.past = past;
         this.day = day;
         this.moments = moments;
+        this.asOf = asOf;
     }
 
     @Override
     protected boolean shouldNotFilter(HttpServletRequest request) {
-        return !AskedDay.isAsked(request) || !OnRecord.is(Paths.asked(request));
+        return !AskedDay.isAsked(request) || !asOf.isAsOf(Paths.asked(request));
     }
 
     @Override

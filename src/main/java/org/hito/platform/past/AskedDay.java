@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.web.OnRecord;
+import org.hito.platform.web.AsOfPaths;
 import org.springframework.stereotype.Component;
 
 /** Reads {@code ?at=} of a request: a day, which stands for its end, or a moment. */
@@ -32,13 +32,13 @@ class AskedDay {
     static boolean isAsked(HttpServletRequest request) {
         return request.getQueryString() != null
                 && READING.contains(request.getMethod())
-                && request.getParameter(OnRecord.AT) != null
-                && !request.getParameter(OnRecord.AT).isBlank();
+                && request.getParameter(AsOfPaths.AT) != null
+                && !request.getParameter(AsOfPaths.AT).isBlank();
     }
 
     /** The moment that is asked for, if it has passed. */
     Optional<Instant> past(HttpServletRequest request) {
-        return Optional.of(moment(request.getParameter(OnRecord.AT).strip()))
+        return Optional.of(moment(request.getParameter(AsOfPaths.AT).strip()))
                 .filter(it -> it.isBefore(clock.instant()));
     }
 

@@ -4,8 +4,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Set;
 import org.hito.platform.BadInput;
+import org.hito.platform.web.AsOfPaths;
 import org.hito.platform.web.Frame;
-import org.hito.platform.web.OnRecord;
 import org.hito.platform.web.Paths;
 import org.springframework.boot.webmvc.error.ErrorController;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -27,9 +27,11 @@ class OfToday implements HandlerInterceptor, WebMvcConfigurer {
     private static final Set<Class<?>> PAGES = Set.of(String.class, ModelAndView.class);
 
     private final AskedDay day;
+    private final AsOfPaths asOf;
 
-    OfToday(AskedDay day) {
+    OfToday(AskedDay day, AsOfPaths asOf) {
         this.day = day;
+        this.asOf = asOf;
     }
 
     @Override
@@ -43,8 +45,8 @@ class OfToday implements HandlerInterceptor, WebMvcConfigurer {
         if (handler instanceof HandlerMethod method
                 && !ErrorController.class.isAssignableFrom(method.getBeanType())
                 && AskedDay.isAsked(request)
-                && !OnRecord.is(path)
-                && !OnRecord.isLasting(path)) {
+                && !asOf.isAsOf(path)
+                && !asOf.isTimeless(path)) {
             day.past(request).ifPresent(asked -> {
                 if (!isPage(method)) {
                     throw new BadInput("problem.past-of-list");

@@ -106,12 +106,12 @@ class ApiDescription {
 
     /** What is on record is answered as of a day as well, by whatever method it is. */
     @Bean
-    GlobalOpenApiCustomizer daysOfThePast() {
+    GlobalOpenApiCustomizer daysOfThePast(AsOfPaths asOf) {
         return document -> document.getPaths().forEach((path, item) -> {
-            if (item.getGet() != null && OnRecord.is(path)) {
+            if (item.getGet() != null && asOf.isAsOf(path)) {
                 item.getGet()
                         .addParametersItem(new QueryParameter()
-                                .name(OnRecord.AT)
+                                .name(AsOfPaths.AT)
                                 .description("As it stood at the end of this day, or at this moment")
                                 .schema(new StringSchema().example("2027-03-31")));
             }

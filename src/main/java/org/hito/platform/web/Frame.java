@@ -43,6 +43,7 @@ public class Frame {
     private final CommunityProfile community;
     private final Moments moments;
     private final MovableClock clock;
+    private final AsOfPaths asOf;
 
     Frame(
             HttpServletRequest request,
@@ -51,7 +52,8 @@ public class Frame {
             ObjectProvider<MenuEntry> menu,
             CommunityProfile community,
             Moments moments,
-            MovableClock clock) {
+            MovableClock clock,
+            AsOfPaths asOf) {
         this.request = request;
         this.people = SingletonSupplier.of(() -> people.stream().findFirst());
         this.inbox = SingletonSupplier.of(() -> inbox.stream().findFirst());
@@ -60,6 +62,7 @@ public class Frame {
         this.community = community;
         this.moments = moments;
         this.clock = clock;
+        this.asOf = asOf;
     }
 
     public String getCommunity() {
@@ -161,7 +164,7 @@ public class Frame {
     /** The same in words, with its time where one was asked for. */
     public @Nullable String getAsOfWords() {
         Instant past = PastMoment.read();
-        String asked = request.getParameter(OnRecord.AT);
+        String asked = request.getParameter(AsOfPaths.AT);
         return past == null ? null : asked != null && asked.contains("T") ? moments.moment(past) : moments.day(past);
     }
 
@@ -173,7 +176,7 @@ public class Frame {
     /** Whether the page now shown can be read as it stood on another day. */
     public boolean isOnRecord() {
         FramePerson.Person person = getPerson();
-        return person != null && !person.guest() && OnRecord.is(path());
+        return person != null && !person.guest() && asOf.isAsOf(path());
     }
 
     /** The last day that can be asked for, also on a page of the past. */
@@ -201,7 +204,7 @@ public class Frame {
     public String getToday() {
         return UriComponentsBuilder.fromPath(path())
                 .query(request.getQueryString())
-                .replaceQueryParam(OnRecord.AT)
+                .replaceQueryParam(AsOfPaths.AT)
                 .build()
                 .toUriString();
     }

@@ -12,6 +12,7 @@ import org.thymeleaf.model.IModelFactory;
 import org.thymeleaf.model.IOpenElementTag;
 import org.thymeleaf.model.IProcessableElementTag;
 import org.thymeleaf.model.IStandaloneElementTag;
+import org.thymeleaf.spring6.context.SpringContextUtils;
 
 /** Made by the template engine for every page that it writes. */
 public class LinkPrefix extends AbstractTemplateHandler {
@@ -50,7 +51,7 @@ public class LinkPrefix extends AbstractTemplateHandler {
         ofToday = PastMoment.read() == null;
         day = context instanceof IWebContext web
                         && (!ofToday || web.getExchange().getAttributeValue(Frame.NOT_SHOWN) != null)
-                ? web.getExchange().getRequest().getParameterValue(OnRecord.AT)
+                ? web.getExchange().getRequest().getParameterValue(AsOfPaths.AT)
                 : null;
     }
 
@@ -67,7 +68,7 @@ public class LinkPrefix extends AbstractTemplateHandler {
         IModelFactory factory = getContext().getModelFactory();
         IStandaloneElementTag field = factory.createStandaloneElementTag("input", "type", "hidden");
         return factory.setAttribute(
-                factory.setAttribute(field, "name", OnRecord.AT), "value", HtmlUtils.htmlEscape(read, "UTF-8"));
+                factory.setAttribute(field, "name", AsOfPaths.AT), "value", HtmlUtils.htmlEscape(read, "UTF-8"));
     }
 
     /** A form that searches, and does so on the day that is read. */
@@ -93,7 +94,7 @@ public class LinkPrefix extends AbstractTemplateHandler {
         IOpenElementTag written = tag;
         for (String link : LEADING) {
             String path = tag.getAttributeValue(link);
-            if (path != null && !tag.hasAttribute(TO_TODAY) && (ofToday ? OnRecord.is(place(path)) : isOfADay(path))) {
+            if (path != null && !tag.hasAttribute(TO_TODAY) && (ofToday ? asOf().isAsOf(place(path)) : isOfADay(path))) {
                 written = getContext().getModelFactory().setAttribute(written, link, onDay(path, day));
             }
         }
@@ -103,16 +104,21 @@ public class LinkPrefix extends AbstractTemplateHandler {
     private static String onDay(String path, String read) {
         return HtmlUtils.htmlEscape(
                 UriComponentsBuilder.fromUriString(HtmlUtils.htmlUnescape(path))
-                        .replaceQueryParam(OnRecord.AT, read)
+                        .replaceQueryParam(AsOfPaths.AT, read)
                         .build()
                         .toUriString(),
                 "UTF-8");
     }
 
     /** Whether it makes a difference there which day is read; a page that tells of today alone says so. */
-    private static boolean isOfADay(String path) {
+    private boolean isOfADay(String path) {
         return path.startsWith("?")
-                || path.startsWith("/") && !path.startsWith("//") && !OnRecord.isLasting(place(path));
+                || path.startsWith("/") && !path.startsWith("//") && !asOf().isTimeless(place(path));
+    }
+
+    /** The template engine creates this handler, so it cannot be injected. */
+    private AsOfPaths asOf() {
+        return SpringContextUtils.getApplicationContext(getContext()).getBean(AsOfPaths.class);
     }
 
     private static String place(String path) {

@@ -48,9 +48,7 @@ class PrefixedLinks {
 
         @Override
         public Set<IPostProcessor> getPostProcessors() {
-            return Set.of(
-                    new PostProcessor(TemplateMode.HTML, WithoutActs.class, LAST - 1),
-                    new PostProcessor(TemplateMode.HTML, LinkPrefix.class, LAST));
+            return Set.of(new PostProcessor(TemplateMode.HTML, LinkPrefix.class, LAST));
         }
     }
 

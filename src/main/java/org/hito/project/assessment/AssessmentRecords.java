@@ -1,16 +1,25 @@
 package org.hito.project.assessment;
 
+import static org.hito.audit.Comparison.NOTHING;
+import static org.hito.audit.Comparison.UNTOLD;
+import static org.hito.audit.record.ReadRule.READERS;
+import static org.hito.audit.record.RetentionClass.DECISIONS;
+
 import java.util.List;
 import java.util.Set;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Rows;
 import org.hito.audit.ErasedWords;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds what was found of a project at its gates, and the warnings about its scope with their answers. */
+/** Declares the assessments of a project at its gates, and the warnings about its scope with their answers. */
 @Component
-class AssessmentRecords implements TrailedRecords {
+class AssessmentRecords implements RecordDeclaration {
 
     private static final String PROJECT = "project";
     private static final String ANSWERS = "answers";
@@ -27,9 +36,23 @@ class AssessmentRecords implements TrailedRecords {
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
         return List.of(
-                new Kind(
+                RecordType.of("assessment", "project_assessment")
+                        .parts("project_flag")
+                        .readableBy(READERS)
+                        .events(
+                                "project.flags-answered",
+                                "project.gate-assessed",
+                                "project.scope-clear",
+                                "project.scope-flagged")
+                        .retainedAs(DECISIONS, "project_assessment", "project.gate-assessed")
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
                                 "assessment",
                                 Set.of("project.gate-assessed"),
                                 List.of(PROJECT),
@@ -43,7 +66,7 @@ class AssessmentRecords implements TrailedRecords {
                                         FROM project_assessment a JOIN project p ON p.id = a.project ORDER BY a.project, a.number
                                         """))
                         .since(SHA256, "assessedAt"),
-                new Kind(
+                new Comparison(
                         PROJECT,
                         Set.of(FLAGGED, CLEAR),
                         List.of(PROJECT),
@@ -56,7 +79,7 @@ class AssessmentRecords implements TrailedRecords {
                                 FROM project p
                                 """),
                         (event, flags) -> List.of().equals(flags) ? null : flags),
-                new Kind(
+                new Comparison(
                                 PROJECT,
                                 Set.of(FLAGGED, CLEAR),
                                 List.of(PROJECT),
@@ -69,7 +92,7 @@ class AssessmentRecords implements TrailedRecords {
                                         FROM project p
                                         """))
                         .since(REASONS),
-                new Kind(
+                new Comparison(
                                 PROJECT,
                                 Set.of(FLAGGED, CLEAR, ANSWERED),
                                 List.of(PROJECT),

@@ -1,26 +1,39 @@
 package org.hito.project.money;
 
-import static org.hito.audit.TrailedRecords.Match.COPY;
-import static org.hito.audit.TrailedRecords.Match.EACH;
-import static org.hito.audit.TrailedRecords.Match.LAST;
-import static org.hito.audit.TrailedRecords.Match.SOME;
+import static org.hito.audit.Comparison.AUTHOR;
+import static org.hito.audit.Comparison.EVIDENCE;
+import static org.hito.audit.Comparison.Match.COPY;
+import static org.hito.audit.Comparison.Match.EACH;
+import static org.hito.audit.Comparison.Match.LAST;
+import static org.hito.audit.Comparison.Match.SOME;
+import static org.hito.audit.Comparison.UNTOLD;
+import static org.hito.audit.record.ReadRule.READERS;
+import static org.hito.audit.record.RetentionClass.DECISIONS;
+import static org.hito.audit.record.RetentionClass.MONEY;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.Comparison.Rows;
 import org.hito.audit.ErasedWords;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.PageFiles;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.hito.project.register.GateOutcome;
+import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectTrail;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds how far projects are, what they cost, what gates released, and what was spent, of their own money and of contributions. */
+/** Declares projects with their gate decisions, budgets and spending. */
 @Component
-class ProjectRecords implements TrailedRecords {
+class ProjectRecords implements RecordDeclaration {
 
     private static final String GROUP = "workingGroup";
     private static final String PROJECT = "project";
@@ -93,15 +106,66 @@ class ProjectRecords implements TrailedRecords {
             "project.ended-with-initiative", KILL);
 
     private final TrailedRows rows;
+    private final ProjectAccess access;
 
-    ProjectRecords(TrailedRows rows) {
+    ProjectRecords(TrailedRows rows, ProjectAccess access) {
         this.rows = rows;
+        this.access = access;
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
         return List.of(
-                new Kind(
+                RecordType.of("gate", "project_decision")
+                        .readableBy(READERS)
+                        .events("project.gate-decided", "project.gate-passed-on")
+                        .processes(READERS, "project-gate")
+                        .retainedAs(DECISIONS),
+                RecordType.of("spending", "project_spending")
+                        .parts("project_contribution")
+                        .readableBy(READERS)
+                        .events(
+                                "project.money-freed",
+                                "project.money-spent",
+                                "project.money-stopped",
+                                "project.spending-refused")
+                        .retainedAs(MONEY)
+                        .files(PageFiles.places("""
+                                SELECT 1, '/projects/' || p.id, s.evidence
+                                FROM project p JOIN project_spending s ON s.project = p.id WHERE p.initiative = :id
+                                """)),
+                RecordType.of("project", "project")
+                        .readableBy(READERS)
+                        .events(
+                                "project.before-council",
+                                "project.ended-with-initiative",
+                                "project.formulated",
+                                "project.handed-over",
+                                "project.idea-revised",
+                                "project.progress-reported",
+                                "project.proposed",
+                                "project.put-off",
+                                "project.results-reported",
+                                "project.resumed",
+                                "project.screened",
+                                "project.stage-entered",
+                                "project.stop-less",
+                                "project.stop-over",
+                                "project.taken-up")
+                        .processes(READERS, "project-gating", "project-stage")
+                        .ownedBy("initiative")
+                        .page("/projects/{id}")
+                        .listedOn("/initiatives/{id}/projects")
+                        .historyPage("/projects/{id}/history")
+                        .linkedBy("project", 160, access::visible)
+                        .shownOn(PageContent.list("/projects", "project", "gate", "budget", "spending"))
+                        .shownOn(PageContent.known("/initiatives/{id}/projects", "SELECT '/projects/' || id FROM project WHERE initiative = :id", "project", "gate", "budget", "spending"))
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
                                 "gate",
                                 Set.of("project.gate-decided"),
                                 List.of(PROJECT),
@@ -126,14 +190,14 @@ class ProjectRecords implements TrailedRecords {
                                         FROM project_decision d JOIN project p ON p.id = d.project ORDER BY d.project, d.number
                                         """))
                         .since("decidedAt", "decidedBy", "gateRule"),
-                new Kind(
+                new Comparison(
                         PROJECT,
                         Set.of("project.stage-entered"),
                         List.of(PROJECT),
                         List.of("gate"),
                         LAST,
                         of("SELECT id AS project, initiative, gate FROM project")),
-                new Kind(
+                new Comparison(
                         PROJECT,
                         Set.of("project.gate-decided"),
                         List.of(PROJECT, "gate"),
@@ -145,7 +209,7 @@ class ProjectRecords implements TrailedRecords {
                                 """),
                         (event, decision) -> GO.equals(decision) ? decision : null),
                 // one that passed its last gate is closed, which the kind before tells
-                new Kind(
+                new Comparison(
                         PROJECT,
                         MOVING,
                         List.of(PROJECT),
@@ -158,7 +222,7 @@ class ProjectRecords implements TrailedRecords {
                                 FROM project p WHERE status <> 'ACTIVE' OR EXISTS (SELECT 1 FROM project_decision d WHERE d.project = p.id)
                                 """),
                         (event, decision) -> MOVED.get(decision == null ? event : String.valueOf(decision))),
-                new Kind(
+                new Comparison(
                                 PROJECT,
                                 MOVING,
                                 List.of(PROJECT),
@@ -166,7 +230,7 @@ class ProjectRecords implements TrailedRecords {
                                 COPY,
                                 of("SELECT id AS project, initiative, recycled AS \"sentBack\" FROM project"))
                         .since("sentBack"),
-                new Kind(
+                new Comparison(
                                 PROJECT,
                                 MOVING,
                                 List.of(PROJECT),
@@ -176,7 +240,7 @@ class ProjectRecords implements TrailedRecords {
                                         "SELECT id AS project, initiative, held_until AS \"heldUntil\", ended_at AS \"endedAt\" FROM project"))
                         .since("heldUntil", "endedAt")
                         .alwaysEntered(),
-                new Kind(
+                new Comparison(
                                 PROJECT,
                                 Set.of("project.proposed", "project.idea-revised"),
                                 List.of(PROJECT),
@@ -184,7 +248,7 @@ class ProjectRecords implements TrailedRecords {
                                 COPY,
                                 of("SELECT id AS project, initiative, name FROM project"))
                         .since("name"),
-                new Kind(
+                new Comparison(
                                 PROJECT,
                                 Set.of("project.proposed", "project.idea-revised"),
                                 List.of(PROJECT),
@@ -196,7 +260,7 @@ class ProjectRecords implements TrailedRecords {
                                         """),
                                 Reading::unlessErased)
                         .since(IDEA.toArray(String[]::new)),
-                new Kind(
+                new Comparison(
                                 PROJECT,
                                 TOLD,
                                 List.of(PROJECT),
@@ -209,7 +273,7 @@ class ProjectRecords implements TrailedRecords {
                                         """),
                                 (event, value) -> ErasedWords.areMarkedIn(String.valueOf(value)) ? UNTOLD : value)
                         .since("answers"),
-                new Kind(
+                new Comparison(
                                 PROJECT,
                                 TOLD,
                                 List.of(PROJECT),
@@ -231,14 +295,14 @@ class ProjectRecords implements TrailedRecords {
                                         """),
                                 (event, value) -> ErasedWords.areMarkedIn(String.valueOf(value)) ? UNTOLD : value)
                         .since(WORK.toArray(String[]::new)),
-                new Kind(
+                new Comparison(
                         PROJECT,
                         Set.of("project.proposed"),
                         List.of(PROJECT),
                         List.of("reference", "kind"),
                         COPY,
                         of("SELECT id AS project, initiative, reference, kind FROM project")),
-                new Kind(
+                new Comparison(
                                 PROJECT,
                                 Set.of("project.proposed"),
                                 List.of(PROJECT),
@@ -250,7 +314,7 @@ class ProjectRecords implements TrailedRecords {
                                         FROM project
                                         """))
                         .since("proposedAt", GROUP),
-                new Kind(
+                new Comparison(
                                 PROJECT,
                                 Set.of("project.formulated"),
                                 List.of(PROJECT),
@@ -265,7 +329,7 @@ class ProjectRecords implements TrailedRecords {
                                         FROM project p
                                         """))
                         .since("promised"),
-                new Kind(
+                new Comparison(
                         SHEET,
                         Set.of("project.before-council"),
                         List.of(PROJECT, "item"),
@@ -273,7 +337,7 @@ class ProjectRecords implements TrailedRecords {
                         EACH,
                         sheets("s.item, " + FINGERPRINT + " AS sha256, " + OTHER_BODY, "s.item IS NOT NULL")),
                 // advisers get nothing else
-                new Kind(
+                new Comparison(
                         SHEET,
                         Set.of("council.opinions-asked"),
                         List.of(PROJECT, "request"),
@@ -284,7 +348,7 @@ class ProjectRecords implements TrailedRecords {
                                 "s.request IS NOT NULL"),
                         (event, evidence) ->
                                 evidence instanceof Map<?, ?> papers ? new ArrayList<>(papers.values()) : evidence),
-                new Kind(
+                new Comparison(
                                 "budget",
                                 BUDGETED,
                                 List.of(PROJECT),
@@ -303,7 +367,7 @@ class ProjectRecords implements TrailedRecords {
                                         """,
                                         TrailedRows.moments(ProjectTrail.RELEASED_AT)))
                         .since("parts", ProjectTrail.RELEASED_AT),
-                new Kind(
+                new Comparison(
                                 SPENDING,
                                 Set.of("project.money-spent"),
                                 List.of(PROJECT),
@@ -321,7 +385,7 @@ class ProjectRecords implements TrailedRecords {
                                         "contribution IS NULL",
                                         "s.amount, s.spent_on AS \"spentOn\", s.purpose AS \"spentFor\""))
                         .since("documents", "spentFor", "recordedAt"),
-                new Kind(
+                new Comparison(
                                 SPENDING,
                                 Set.of("actor.contribution-spent"),
                                 List.of("contribution"),

@@ -1,15 +1,23 @@
 package org.hito.publication.version;
 
+import static org.hito.audit.Comparison.STATUS;
+import static org.hito.audit.Comparison.UNTOLD;
+import static org.hito.audit.record.ReadRule.READERS;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds what an initiative tells the public, and who prepared it. */
+/** Declares the versions of an initiative's public page. */
 @Component
-class VersionRecords implements TrailedRecords {
+class VersionRecords implements RecordDeclaration {
 
     private static final String PREPARED_BY = "preparedBy";
     private static final String DECIDED_AT = "decidedAt";
@@ -33,9 +41,23 @@ class VersionRecords implements TrailedRecords {
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
         return List.of(
-                new Kind(
+                RecordType.of("publication", "publication_version")
+                        .readableBy(READERS)
+                        .events(
+                                "publication.published",
+                                "publication.returned",
+                                "publication.submitted",
+                                "publication.withdrawn")
+                        .processes(READERS, "page-approval")
+                        .listedOn("/initiatives/{id}/publications")
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
                                 "publication",
                                 STANDS.keySet(),
                                 List.of("id"),
@@ -49,7 +71,7 @@ class VersionRecords implements TrailedRecords {
                                 FROM publication_version v WHERE status <> 'PREPARED'
                                 """))
                         .since("number", PREPARED_BY, ANSWERS),
-                new Kind(
+                new Comparison(
                         "publication",
                         STANDS.keySet(),
                         List.of("id"),
@@ -66,7 +88,7 @@ class VersionRecords implements TrailedRecords {
                                 """),
                         (event, value) -> String.valueOf(STANDS.get(event))),
                 // one that a later one has replaced was decided on again with that, which its own entries do not tell
-                new Kind(
+                new Comparison(
                                 "publication",
                                 STANDS.keySet(),
                                 List.of("id"),
@@ -79,7 +101,7 @@ class VersionRecords implements TrailedRecords {
                                 (event, at) -> at == null ? UNTOLD : at)
                         .since(DECIDED_AT)
                         .alwaysEntered(),
-                new Kind(
+                new Comparison(
                                 "publication",
                                 Set.of("publication.returned"),
                                 List.of("id"),
@@ -89,7 +111,7 @@ class VersionRecords implements TrailedRecords {
                         .since("grounds")
                         .alwaysEntered(),
                 // the last page of an initiative says that it was closed, right after that
-                new Kind(
+                new Comparison(
                                 "publication",
                                 Set.of("operation.closed-in-order"),
                                 List.of(),

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.document.EvidenceOfRecords;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -15,7 +14,7 @@ import org.springframework.stereotype.Component;
  * that was recorded later does; what they replace is told by the history.
  */
 @Component
-public class Measurements implements EvidenceOfRecords {
+public class Measurements {
 
     private static final Rows<Measurement> ROW = Rows.of(Measurement.class);
 
@@ -59,18 +58,6 @@ public class Measurements implements EvidenceOfRecords {
     Map<UUID, Measurement> newest() {
         return jdbc.sql(COUNTING + " ORDER BY m.series, m.on_day").query(ROW).list().stream()
                 .collect(Collectors.toMap(Measurement::indicator, it -> it, (earlier, later) -> later));
-    }
-
-    @Override
-    public boolean names(UUID initiative, UUID document) {
-        return jdbc.sql(
-                        """
-                        SELECT EXISTS (SELECT 1 FROM results_measurement m JOIN results_indicator i ON i.id = m.indicator
-                          WHERE i.initiative = ? AND ? = ANY (m.evidence))
-                        """)
-                .params(initiative, document.toString())
-                .query(Boolean.class)
-                .single();
     }
 
     void add(Measurement it) {

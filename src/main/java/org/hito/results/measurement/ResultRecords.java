@@ -1,19 +1,29 @@
 package org.hito.results.measurement;
 
+import static org.hito.audit.Comparison.AUTHOR;
+import static org.hito.audit.Comparison.STATUS;
+import static org.hito.audit.Comparison.UNTOLD;
+import static org.hito.audit.record.ReadRule.READERS;
+
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import org.hito.audit.AuditStream;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.Comparison.Rows;
 import org.hito.audit.ErasedWords;
-import org.hito.audit.TrailedRecords;
-import org.hito.audit.record.PagePath;
-import org.hito.audit.record.SummaryPages;
+import org.hito.audit.record.EntryLinks;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.PageFiles;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
+import org.hito.results.indicator.Indicators;
 import org.springframework.stereotype.Component;
 
-/** Where the trail holds from which baselines indicators began and what was measured. */
+/** Declares indicators with their baselines, targets and measurements. */
 @Component
-class ResultRecords implements TrailedRecords, SummaryPages {
+class ResultRecords implements RecordDeclaration {
 
     private static final String INDICATOR = "indicator";
     private static final String ID = "id";
@@ -31,18 +41,55 @@ class ResultRecords implements TrailedRecords, SummaryPages {
             List.of("subject", "area", "level", "direction", "frequency", "valuesFrom", "definedAt");
 
     private static final String MEASUREMENT = "measurement";
-    private static final PagePath RESULTS = new PagePath("/initiatives/{id}/results");
+
+    private static final String FILES =
+            """
+            SELECT i.id, i.initiative, m.evidence AS files FROM results_indicator i JOIN results_measurement m ON m.indicator = i.id
+            """;
 
     private final TrailedRows rows;
+    private final Indicators indicatorList;
 
-    ResultRecords(TrailedRows rows) {
+    ResultRecords(TrailedRows rows, Indicators indicatorList) {
         this.rows = rows;
+        this.indicatorList = indicatorList;
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
         return List.of(
-                new Kind(
+                RecordType.of("indicator", "results_indicator")
+                        .parts("results_measurement", "results_firm_value")
+                        .readableBy(READERS)
+                        .events(
+                                "results.baseline-change-adopted",
+                                "results.baseline-change-asked",
+                                "results.baseline-change-refused",
+                                "results.baseline-frozen",
+                                "results.evaluation-design-changed",
+                                "results.evaluation-designed",
+                                "results.firms-measured",
+                                "results.indicator-defined",
+                                "results.measured",
+                                "results.measurement-corrected",
+                                "results.starting-point-frozen",
+                                "results.targets-added")
+                        .processes(READERS, "indicator-measurement")
+                        .ownedBy("initiative")
+                        .referencesOrganisation("results_firm_value.organisation")
+                        .page("/indicators/{id}")
+                        .listedOn("/initiatives/{id}/results")
+                        .titledBy("name")
+                        .linkedBy(EntryLinks.idOrSubject("indicator", "results."), 100, indicatorList::seen)
+                        .files(PageFiles.of("/indicators/{id}", FILES))
+                        .evidence(FILES)
+                        .shownOn(PageContent.initiative("/initiatives/{id}/results", INDICATOR, MEASUREMENT))
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
                                 INDICATOR,
                                 Set.of("results.indicator-defined"),
                                 List.of(ID),
@@ -53,7 +100,7 @@ class ResultRecords implements TrailedRecords, SummaryPages {
                                         SELECT id, id AS about, initiative, name AS indicator, unit, responsible FROM results_indicator
                                         """))
                         .since("responsible"),
-                new Kind(
+                new Comparison(
                                 INDICATOR,
                                 Set.of("results.indicator-defined"),
                                 List.of(ID),
@@ -67,7 +114,7 @@ class ResultRecords implements TrailedRecords, SummaryPages {
                                         """),
                                 Reading::unlessErased)
                         .since(DEFINED.toArray(String[]::new)),
-                new Kind(
+                new Comparison(
                         INDICATOR,
                         Set.of("results.baseline-change-asked"),
                         List.of(ID, "item"),
@@ -80,7 +127,7 @@ class ResultRecords implements TrailedRecords, SummaryPages {
                                 FROM results_indicator i JOIN results_baseline_change c ON c.indicator = i.id
                                 """),
                         Reading::unlessErased),
-                new Kind(
+                new Comparison(
                                 INDICATOR,
                                 Set.of("results.baseline-change-asked"),
                                 List.of(ID, "item"),
@@ -93,7 +140,7 @@ class ResultRecords implements TrailedRecords, SummaryPages {
                                         """))
                         .since(ALL_TARGETS, ASKED_AT),
                 // a council that decides again leaves another entry
-                new Kind(
+                new Comparison(
                         INDICATOR,
                         Set.of(ADOPTED, REFUSED),
                         List.of(ID),
@@ -105,7 +152,7 @@ class ResultRecords implements TrailedRecords, SummaryPages {
                                 FROM results_indicator i JOIN results_baseline_change c ON c.indicator = i.id WHERE c.status <> 'PENDING'
                                 """),
                         (event, value) -> !event.equals(value) ? value : event.equals(ADOPTED) ? "ADOPTED" : "REFUSED"),
-                new Kind(
+                new Comparison(
                         INDICATOR,
                         BEGUN,
                         List.of(ID),
@@ -118,7 +165,7 @@ class ResultRecords implements TrailedRecords, SummaryPages {
                                 WHERE s.number = (SELECT max(l.number) FROM results_series l WHERE l.indicator = i.id)
                                 """)),
                 // a council that adopted one before the entry of that told the source had told it as it was asked
-                new Kind(
+                new Comparison(
                                 INDICATOR,
                                 BEGUN,
                                 List.of(ID),
@@ -136,7 +183,7 @@ class ResultRecords implements TrailedRecords, SummaryPages {
                                                 : source)
                         .since(SOURCE),
                 // those that another one has taken the place of
-                new Kind(
+                new Comparison(
                                 INDICATOR,
                                 BEGUN,
                                 List.of(ID),
@@ -150,7 +197,7 @@ class ResultRecords implements TrailedRecords, SummaryPages {
                                         """),
                                 Reading::unlessErased)
                         .since(SOURCE),
-                new Kind(
+                new Comparison(
                                 INDICATOR,
                                 Set.of(
                                         "results.indicator-defined",
@@ -168,7 +215,7 @@ class ResultRecords implements TrailedRecords, SummaryPages {
                                         FROM results_indicator i
                                         """))
                         .since(ALL_TARGETS),
-                new Kind(
+                new Comparison(
                         "evaluation",
                         Set.of("results.evaluation-designed", "results.evaluation-design-changed"),
                         List.of(),
@@ -178,7 +225,7 @@ class ResultRecords implements TrailedRecords, SummaryPages {
                                 "/initiatives/{id}/results/design",
                                 "initiative",
                                 "SELECT initiative, person AS actor FROM results_design ORDER BY initiative, version")),
-                new Kind(
+                new Comparison(
                                 MEASUREMENT,
                                 Set.of("results.measured", "results.measurement-corrected"),
                                 List.of("about", ID),
@@ -191,11 +238,6 @@ class ResultRecords implements TrailedRecords, SummaryPages {
                                         FROM results_measurement m JOIN results_indicator i ON i.id = m.indicator
                                         """))
                         .since("documents"));
-    }
-
-    @Override
-    public Optional<Summary> summary(String page) {
-        return RESULTS.thing(page).map(it -> new Summary(AuditStream.initiative(it), Set.of(INDICATOR, MEASUREMENT)));
     }
 
     private Rows of(String query) {

@@ -1,12 +1,23 @@
 package org.hito.workflow.correction;
 
+import static org.hito.audit.Comparison.AUTHOR;
+import static org.hito.audit.Comparison.UNTOLD;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.hito.audit.AuditStream;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Row;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.Comparison.Share;
 import org.hito.audit.ErasedWords;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.record.PageFiles;
+import org.hito.audit.record.ReadRule;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -15,9 +26,9 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Where the trail holds what steps were answered, by whom and when, and each correction of it. */
+/** Declares the answers that were submitted in tasks, and their corrections. */
 @Component
-class AnswerRecords implements TrailedRecords {
+class AnswerRecords implements RecordDeclaration {
 
     private static final String ANSWER = "answer";
     private static final String TASK = "task";
@@ -43,11 +54,19 @@ class AnswerRecords implements TrailedRecords {
     }
 
     @Override
-    public List<Kind> kinds() {
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("answer", "inbox_entry")
+                        .events(ReadRule.FORM, "task.corrected")
+                        .files(PageFiles.onPage("/initiatives/{id}/diagram/{process}/steps/{element}", "SELECT data FROM inbox_entry WHERE initiative = CAST(:id AS uuid) AND element = :element"))
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
         return List.of(
                 // what came with an initiative was answered by nobody here; of seats the trail keeps the answer
                 // elsewhere
-                new Kind(
+                new Comparison(
                                 ANSWER,
                                 Set.of("task.submitted"),
                                 List.of(TASK),
@@ -61,7 +80,7 @@ class AnswerRecords implements TrailedRecords {
                                         """),
                                 AnswerRecords::read)
                         .since(DATA, SUBMITTED_AT),
-                new Kind(
+                new Comparison(
                                 ANSWER,
                                 Set.of("task.corrected"),
                                 List.of(TASK),

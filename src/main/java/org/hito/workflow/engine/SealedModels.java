@@ -15,7 +15,8 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
-import org.hito.audit.TrailedRecords;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
  * all that was deployed together: what still has it is sealed piece by piece at the next start.
  */
 @Component
-class SealedModels implements TrailedRecords {
+class SealedModels implements RecordDeclaration {
 
     private static final Logger LOG = LoggerFactory.getLogger(SealedModels.class);
 
@@ -77,6 +78,14 @@ class SealedModels implements TrailedRecords {
         this.json = json;
     }
 
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.withoutTable("model")
+                        .events("job.stuck", "model.deployed", "model.sealed")
+                        .checkedBy(this::others));
+    }
+
     /** @param seq of the entry that says it */
     private record Told(String sha256, long seq, String deployment) {}
 
@@ -107,13 +116,7 @@ class SealedModels implements TrailedRecords {
                 .with(MODELS, models));
     }
 
-    @Override
-    public List<Kind> kinds() {
-        return List.of();
-    }
-
-    @Override
-    public List<Difference> others(@Nullable String page) {
+    private List<Difference> others(@Nullable String page) {
         if (PAGE.equals(page)) {
             List<String> sealed = sealed("").deployments;
             return together(sealed, sealed);

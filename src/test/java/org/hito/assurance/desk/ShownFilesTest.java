@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.Difference;
+import org.hito.audit.record.SummaryCheck;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.testing.HitoTest;
@@ -58,7 +59,7 @@ class ShownFilesTest {
             """);
 
     @Autowired
-    ShownFiles pages;
+    SummaryCheck pages;
 
     @Autowired
     CreationScene scene;
@@ -122,6 +123,6 @@ class ShownFilesTest {
     private boolean tells(String page, UUID initiative, String file) {
         Difference changed = new Difference(
                 "file", Map.of("document", file), "evidence", "a", "b", "initiative:" + initiative, 1, "/");
-        return pages.summaries(page).stream().anyMatch(it -> it.shown().test(changed));
+        return pages.shownOn(page).test(changed);
     }
 }

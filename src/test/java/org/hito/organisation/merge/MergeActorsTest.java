@@ -16,6 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.hito.audit.AuditStream;
 import org.hito.audit.TrailVerifier;
+import org.hito.audit.record.Aspect.OrganisationColumn;
 import org.hito.creation.phase.CreationScene;
 import org.hito.initiative.FirmsOfCluster;
 import org.hito.organisation.register.ActorFacts;
@@ -45,6 +46,9 @@ class MergeActorsTest extends HonestActs {
     }
 
     private static final AtomicInteger NEXT = new AtomicInteger(500_100_000);
+
+    @Autowired
+    MergeTable table;
 
     @Autowired
     MockMvc mvc;
@@ -206,7 +210,7 @@ class MergeActorsTest extends HonestActs {
                         """)
                 .query(String.class)
                 .list();
-        List<String> moved = new ArrayList<>(MergeTable.POINTING);
+        List<String> moved = new ArrayList<>(movedTables());
         moved.add("organisation_identity");
         // what was signed is never written again: whoever reads it follows the merge
         moved.add("operation_signature");
@@ -280,7 +284,7 @@ class MergeActorsTest extends HonestActs {
                                 """)
                         .query(String.class)
                         .list())
-                .containsExactlyInAnyOrderElementsOf(MergeTable.POINTING);
+                .containsExactlyInAnyOrderElementsOf(movedTables());
     }
 
     @Test
@@ -386,5 +390,9 @@ class MergeActorsTest extends HonestActs {
 
     private String send(int status, String person, MockHttpServletRequestBuilder request, String body) {
         return Answer.of(mvc, status, request.with(as.person(person)), body);
+    }
+
+    private List<String> movedTables() {
+        return table.movedColumns().stream().map(OrganisationColumn::table).toList();
     }
 }

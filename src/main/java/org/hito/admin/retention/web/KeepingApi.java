@@ -21,6 +21,7 @@ import org.hito.identity.erasure.Hold;
 import org.hito.identity.erasure.KeptFor;
 import org.hito.identity.erasure.StandingErasures.Erased;
 import org.hito.platform.Ids;
+import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -120,6 +121,7 @@ class KeepingApi {
         return left.by(of(id));
     }
 
+    @TodayOnly
     @GetMapping("/api/people/{id}/erasure")
     @Operation(summary = "What would be erased of a person, and what stays")
     Erasure.Outlook look(@PathVariable String id) {

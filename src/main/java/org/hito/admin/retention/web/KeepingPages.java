@@ -19,6 +19,7 @@ import org.hito.identity.erasure.KeptFor;
 import org.hito.identity.erasure.MailsKept;
 import org.hito.platform.Ids;
 import org.hito.platform.ProblemException;
+import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -109,6 +110,7 @@ class KeepingPages {
     }
 
     /** @param whole with what was found, which takes the longer the more was ever written: the page asks for it once it stands */
+    @TodayOnly
     @GetMapping("/people/{id}/erasure")
     String person(@PathVariable String id, @RequestParam(defaultValue = "false") boolean whole, Model model) {
         UUID person = of(id);

@@ -6,6 +6,7 @@ import org.hito.assurance.integrity.IntegrityCheck;
 import org.hito.audit.Difference;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
+import org.hito.platform.past.TodayOnly;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
@@ -22,6 +23,7 @@ class VerificationApi {
         this.calendar = calendar;
     }
 
+    @TodayOnly
     @GetMapping("/api/initiatives/{id}/history/verification")
     @Operation(
             operationId = "verifyInitiativeHistory",

@@ -11,6 +11,7 @@ import org.hito.dashboard.DifferenceWords;
 import org.hito.initiative.InitiativeFrame;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.Ids;
+import org.hito.platform.past.TodayOnly;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -32,6 +33,7 @@ class VerificationPages {
         this.search = search;
     }
 
+    @TodayOnly
     @GetMapping("/initiatives/{id}/history/verification")
     String initiative(@PathVariable String id, Model model) {
         InitiativeFrame frame = frames.of(Ids.ofInitiative(id));

@@ -5,6 +5,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import org.hito.assurance.proof.Proofs;
 import org.hito.platform.Ids;
+import org.hito.platform.past.TodayOnly;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
@@ -23,6 +24,7 @@ class ProofApi {
         this.send = send;
     }
 
+    @TodayOnly
     @GetMapping(path = "/api/rounds/{id}/proof.zip", produces = ZIP)
     @Operation(
             operationId = "proofOfDecision",
@@ -32,6 +34,7 @@ class ProofApi {
         send.to(response, "/rounds/" + id, proofs.ofDecision(Ids.of(id, "problem.round-not-found")), null);
     }
 
+    @TodayOnly
     @GetMapping(path = "/api/initiatives/{id}/proof.zip", produces = ZIP)
     @Operation(operationId = "proofOfInitiative", summary = "The same for an initiative; for its team and auditors")
     void ofInitiative(@PathVariable String id, HttpServletResponse response) throws IOException {

@@ -6,6 +6,7 @@ import org.hito.assurance.proof.Proofs;
 import org.hito.assurance.proof.Proofs.Proof;
 import org.hito.assurance.proof.web.OfferProof.Paths;
 import org.hito.platform.Ids;
+import org.hito.platform.past.TodayOnly;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -26,6 +27,7 @@ class ProofPages {
         this.offer = offer;
     }
 
+    @TodayOnly
     @GetMapping("/rounds/{id}/proof")
     String ofDecision(@PathVariable String id, Model model) {
         return offer.page(Paths.below("/rounds/" + id), decision(id), model);
@@ -36,11 +38,13 @@ class ProofPages {
         return offer.make(Paths.below("/rounds/" + id), decision(id));
     }
 
+    @TodayOnly
     @GetMapping("/rounds/{id}/proof.zip")
     void takeOfDecision(@PathVariable String id, HttpServletResponse response) throws IOException {
         offer.take(Paths.below("/rounds/" + id), decision(id), response);
     }
 
+    @TodayOnly
     @GetMapping("/initiatives/{id}/proof")
     String ofInitiative(@PathVariable String id, Model model) {
         return offer.page(Paths.below("/initiatives/" + id), initiative(id), model);
@@ -51,6 +55,7 @@ class ProofPages {
         return offer.make(Paths.below("/initiatives/" + id), initiative(id));
     }
 
+    @TodayOnly
     @GetMapping("/initiatives/{id}/proof.zip")
     void takeOfInitiative(@PathVariable String id, HttpServletResponse response) throws IOException {
         offer.take(Paths.below("/initiatives/" + id), initiative(id), response);

@@ -10,6 +10,7 @@ import org.hito.council.decision.MemberRecords;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -57,6 +58,7 @@ class DecisionApi {
         return register.page(asked.filter(), after, PageLimit.of(limit)).with(views::of);
     }
 
+    @TodayOnly
     @GetMapping("/api/decisions/export")
     @Operation(summary = "The decisions of a search as a file: csv with all of them, or pdf with the newest 500")
     void export(

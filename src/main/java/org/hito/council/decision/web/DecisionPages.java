@@ -16,6 +16,7 @@ import org.hito.council.rule.Outcome;
 import org.hito.initiative.InitiativeChoice;
 import org.hito.initiative.InitiativeChoices;
 import org.hito.platform.Ids;
+import org.hito.platform.past.TodayOnly;
 import org.hito.workflow.task.ActTold;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -94,6 +95,7 @@ class DecisionPages {
         return "council/decisions";
     }
 
+    @TodayOnly
     @GetMapping("/decisions/export")
     void export(
             @RequestParam(defaultValue = "csv") String format,

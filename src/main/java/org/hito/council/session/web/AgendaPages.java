@@ -9,6 +9,7 @@ import org.hito.council.session.KeepPapers;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
 import org.hito.platform.Ids;
+import org.hito.platform.past.TodayOnly;
 import org.hito.workflow.task.ActTold;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -56,6 +57,7 @@ class AgendaPages {
         this.bodies = bodies;
     }
 
+    @TodayOnly
     @GetMapping("/agenda")
     String agenda(@PathVariable String id, Model model) {
         Session session = seen(id);

@@ -4,6 +4,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.command.SentForm;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.CountPoint;
 import org.hito.council.session.OpenPoint;
@@ -20,8 +21,8 @@ import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.past.TodayOnly;
 import org.hito.workflow.task.FormSubmission;
-import org.hito.command.SentForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -107,6 +108,7 @@ class SessionApi {
     }
 
     /** What speaks against calling that body to that day and hour, and does not forbid it. */
+    @TodayOnly
     @GetMapping("/warnings")
     Warnings warnings(
             @RequestParam String body,

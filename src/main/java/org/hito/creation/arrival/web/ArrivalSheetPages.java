@@ -14,6 +14,7 @@ import org.hito.document.UploadDocument;
 import org.hito.document.WrongFileType;
 import org.hito.platform.BadInput;
 import org.hito.platform.TooLarge;
+import org.hito.platform.past.TodayOnly;
 import org.hito.workflow.task.StartDrafts;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
@@ -44,6 +45,7 @@ class ArrivalSheetPages {
         this.drafts = drafts;
     }
 
+    @TodayOnly
     @GetMapping("/initiatives/brought-in/file")
     String blank() {
         start.handed();
@@ -83,6 +85,7 @@ class ArrivalSheetPages {
     }
 
     /** The workbook to fill in, with an example. */
+    @TodayOnly
     @GetMapping({"/initiatives/brought-in/template.xlsx", "/api/initiatives/brought-in/template.xlsx"})
     void template(HttpServletResponse response) throws IOException {
         start.handed();

@@ -19,6 +19,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.InvalidData;
 import org.hito.platform.WorkingDays;
+import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
@@ -62,6 +63,7 @@ class PlanPages {
     }
 
     /** @param longer shows at once what moves if the running phase takes three weeks more */
+    @TodayOnly
     @GetMapping("/initiatives/{id}/plan")
     String form(@PathVariable String id, @RequestParam(defaultValue = "false") boolean longer, Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));

@@ -9,6 +9,7 @@ import org.hito.firms.encounter.Guest;
 import org.hito.firms.encounter.web.SentMarks.SentMark;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.past.TodayOnly;
 import org.hito.platform.web.Assets;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ClassPathResource;
@@ -53,6 +54,7 @@ class DoorPages {
         this.assets = assets;
     }
 
+    @TodayOnly
     @GetMapping("/{id}/door")
     String list(@PathVariable String id, Model model) {
         Encounter it = encounters.get(DoorApi.of(id));

@@ -5,6 +5,7 @@ import java.time.Duration;
 import org.hito.identity.community.Logos;
 import org.hito.platform.Colour;
 import org.hito.platform.NotFound;
+import org.hito.platform.past.Timeless;
 import org.springframework.http.CacheControl;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -28,6 +29,7 @@ class LookFiles {
     }
 
     /** The variables of {@code base.css} and {@code public.css} that a colour decides. */
+    @Timeless
     @GetMapping("/{colour}.css")
     ResponseEntity<byte[]> colour(@PathVariable String colour) {
         Colour chosen = Colour.read("#" + colour).orElseThrow(() -> new NotFound("problem.not-found"));
@@ -47,6 +49,7 @@ class LookFiles {
         return "--" + name + ":light-dark(" + light.hex() + "," + dark.hex() + ");";
     }
 
+    @Timeless
     @GetMapping("/{logo}.png")
     ResponseEntity<byte[]> logo(@PathVariable String logo) {
         return file(

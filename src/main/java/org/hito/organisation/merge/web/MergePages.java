@@ -14,6 +14,7 @@ import org.hito.organisation.register.Organisations;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.Ids;
 import org.hito.platform.StateMoved;
+import org.hito.platform.past.TodayOnly;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.util.LinkedMultiValueMap;
@@ -60,6 +61,7 @@ class MergePages {
     }
 
     /** @param with the one that would go */
+    @TodayOnly
     @GetMapping("/{id}/merge")
     String compare(@PathVariable String id, @RequestParam(defaultValue = "") String with, Model model) {
         return compare(id, with, new LinkedMultiValueMap<>(), model);

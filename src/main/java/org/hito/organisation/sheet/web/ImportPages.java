@@ -26,6 +26,7 @@ import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.ProblemException;
+import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -74,6 +75,7 @@ class ImportPages {
         this.texts = texts;
     }
 
+    @TodayOnly
     @GetMapping
     String bring(Model model) {
         organisations.mustBeKept();
@@ -99,6 +101,7 @@ class ImportPages {
     }
 
     /** What the columns of a file hold, where its headings do not say it or were understood wrongly. */
+    @TodayOnly
     @GetMapping("/waiting/{id}")
     String ask(@PathVariable String id, Model model) {
         return asked(of(id), null, model);
@@ -130,6 +133,7 @@ class ImportPages {
         return "actor/import-columns";
     }
 
+    @TodayOnly
     @GetMapping("/{id}")
     String preview(@PathVariable String id, @RequestParam(required = false) @Nullable String after, Model model) {
         ActorImport read = imports.get(of(id));

@@ -13,6 +13,7 @@ import org.hito.organisation.sheet.FileToMend;
 import org.hito.organisation.sheet.RegisterExport;
 import org.hito.organisation.sheet.SheetFormat;
 import org.hito.platform.Ids;
+import org.hito.platform.past.TodayOnly;
 import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -49,18 +50,21 @@ class SheetDownloads {
         write(SheetFormat.XLSX, asked, locale, response);
     }
 
+    @TodayOnly
     @GetMapping({"/actors/imports/template.csv", "/api/actor-imports/template.csv"})
     @Operation(summary = "The columns that an import understands, as CSV")
     void csvTemplate(Locale locale, HttpServletResponse response) throws IOException {
         template(SheetFormat.CSV, locale, response);
     }
 
+    @TodayOnly
     @GetMapping({"/actors/imports/template.xlsx", "/api/actor-imports/template.xlsx"})
     @Operation(summary = "The columns that an import understands, and on a second sheet the words for their cells")
     void xlsxTemplate(Locale locale, HttpServletResponse response) throws IOException {
         template(SheetFormat.XLSX, locale, response);
     }
 
+    @TodayOnly
     @GetMapping({"/actors/imports/{id}/to-mend.xlsx", "/api/actor-imports/{id}/to-mend.xlsx"})
     @Operation(
             summary =

@@ -3,6 +3,7 @@ package org.hito.workflow.engine.web;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.hito.platform.NotFound;
+import org.hito.platform.past.Timeless;
 import org.hito.workflow.engine.Models;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.CacheControl;
@@ -24,6 +25,7 @@ class ModelApi {
         this.models = models;
     }
 
+    @Timeless
     @GetMapping({"/api/models/{definitionId}", "/models/{definitionId}"})
     ResponseEntity<String> xml(
             @PathVariable String definitionId,

@@ -1,9 +1,10 @@
 package org.hito.workflow.task.web;
 
 import java.util.UUID;
-import org.hito.platform.NotFound;
-import org.hito.workflow.task.FormSubmission;
 import org.hito.command.SentForm;
+import org.hito.platform.NotFound;
+import org.hito.platform.past.Timeless;
+import org.hito.workflow.task.FormSubmission;
 import org.hito.workflow.task.StartDrafts;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ class StartDraftApi {
         this.submission = submission;
     }
 
+    @Timeless
     @GetMapping
     StartDrafts.Draft read(
             @PathVariable String formId,

@@ -7,6 +7,7 @@ import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.past.Timeless;
 import org.hito.workflow.task.CompleteTask;
 import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.FormSubmission;
@@ -116,6 +117,7 @@ class TaskApi {
         return sent.data();
     }
 
+    @Timeless
     @GetMapping("/api/forms/{formId}")
     FormView startForm(
             @PathVariable String formId,

@@ -1,0 +1,76 @@
+package org.hito.audit.record;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.hito.audit.Comparison;
+import org.hito.audit.Difference;
+import org.hito.audit.HistoryEntry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One fact that a {@link RecordType} declares. A new cross-cutting feature adds its own implementation and reads it with {@link
+ * RecordTypes#all(Class)}. The methods of {@link RecordType} explain the aspects below.
+ */
+public interface Aspect {
+
+    record Table(String name) implements Aspect {}
+
+    /** @param query selects the initiative of the record {@code :id} */
+    record Owner(String query) implements Aspect {}
+
+    record Readers(ReadRule rule) implements Aspect {}
+
+    /** @param rule null for the rule of the record type */
+    record Event(String name, @Nullable ReadRule rule) implements Aspect {}
+
+    record Process(String key, ReadRule rule) implements Aspect {}
+
+    /** @param names tables and events; empty for all that the record type declares */
+    record Retention(RetentionClass retentionClass, List<String> names) implements Aspect {}
+
+    /** @param asOf whether the routes at and below the path can be read as of a date */
+    record Page(String path, boolean asOf) implements Aspect {
+
+        /** The first segment of the path, such as {@code needs}. */
+        public String collection() {
+            return path.split("/", -1)[1];
+        }
+    }
+
+    record InitiativeSection(String path) implements Aspect {}
+
+    record HistoryPage(String path) implements Aspect {}
+
+    record AuditSearchKind(String kind) implements Aspect {}
+
+    /** @param query selects the id and the title of the records {@code :ids} */
+    record Title(String query) implements Aspect {}
+
+    /** @param followsMerge whether a merge changes the column to the surviving organisation */
+    record OrganisationColumn(String table, String column, boolean followsMerge) implements Aspect {}
+
+    record Evidence(String query) implements Aspect {}
+
+    record Link(int order, Function<HistoryEntry, Optional<UUID>> id, Consumer<UUID> open) implements Aspect {}
+
+    record OtherLinks(Function<HistoryEntry, List<EntryLinks.Link>> links) implements Aspect {}
+
+    record OtherPages(Function<String, Optional<Summary>> summary) implements Aspect {}
+
+    record Comparisons(Supplier<List<Comparison>> create) implements Aspect {}
+
+    /** A check that is no field-by-field comparison. */
+    @FunctionalInterface
+    interface Check extends Aspect {
+
+        /** @param page the page whose records are checked, or null for all records */
+        List<Difference> differences(@Nullable String page);
+    }
+
+    record Recheck(BiPredicate<String, Difference> repeats) implements Aspect {}
+}

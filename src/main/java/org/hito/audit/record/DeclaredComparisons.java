@@ -1,0 +1,92 @@
+package org.hito.audit.record;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.audit.Comparison;
+import org.hito.audit.Difference;
+import org.hito.audit.record.Aspect.Check;
+import org.hito.audit.record.Aspect.Comparisons;
+import org.hito.audit.record.Aspect.Recheck;
+import org.hito.platform.PastMoment;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Gives the tamper check the comparisons and checks of all record types. */
+@Component
+class DeclaredComparisons implements Comparison.Source {
+
+    /** @param samples only say whether {@code create} needs to be called; they never run */
+    private record Factory(Supplier<List<Comparison>> create, List<Comparison> samples) {}
+
+    private final SingletonSupplier<List<Factory>> factories;
+    private final SingletonSupplier<List<Check>> checks;
+    private final SingletonSupplier<List<Recheck>> rechecks;
+    private final TrailedRows rows;
+    private final JdbcClient jdbc;
+
+    DeclaredComparisons(RecordTypes types, TrailedRows rows, JdbcClient jdbc) {
+        this.rows = rows;
+        this.jdbc = jdbc;
+        this.factories = SingletonSupplier.of(() -> types.all().stream()
+                .flatMap(this::suppliers)
+                .map(it -> new Factory(it, it.get()))
+                .toList());
+        this.checks = SingletonSupplier.of(() -> types.all(Check.class));
+        this.rechecks = SingletonSupplier.of(() -> types.all(Recheck.class));
+    }
+
+    private Stream<Supplier<List<Comparison>>> suppliers(RecordType<?> type) {
+        Stream<Supplier<List<Comparison>>> byHand =
+                type.all(Comparisons.class).stream().map(Comparisons::create);
+        Supplier<List<Comparison>> simple = () -> List.of(type.fields().comparison(type, rows, new Survivors(jdbc)));
+        return type.fields().isEmpty() ? byHand : Stream.concat(Stream.of(simple), byHand);
+    }
+
+    /** Some comparisons exist only for today, so a reading of the past must not be the one that takes the samples. */
+    private List<Factory> factories() {
+        Instant past = PastMoment.read();
+        PastMoment.set(null);
+        try {
+            return factories.obtain();
+        } finally {
+            PastMoment.set(past);
+        }
+    }
+
+    @Override
+    public List<Comparison> create(Predicate<Comparison> wanted) {
+        return factories().stream()
+                .filter(it -> it.samples.stream().anyMatch(wanted))
+                .flatMap(it -> it.create.get().stream())
+                .filter(wanted)
+                .toList();
+    }
+
+    @Override
+    public Set<String> names() {
+        return factories().stream()
+                .flatMap(it -> it.samples.stream())
+                .filter(it -> !it.repeated())
+                .map(Comparison::name)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public List<Difference> check(@Nullable String page) {
+        return checks.obtain().stream()
+                .flatMap(it -> it.differences(page).stream())
+                .toList();
+    }
+
+    @Override
+    public boolean rechecks(String page, Difference known) {
+        return rechecks.obtain().stream().anyMatch(it -> it.repeats().test(page, known));
+    }
+}

@@ -1,0 +1,46 @@
+package org.hito.audit.record;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.audit.record.Aspect.Owner;
+import org.hito.audit.record.Aspect.Title;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Looks up the declared title and owner of records. It checks no permission. */
+@Component
+public class RecordLookup {
+
+    private final SingletonSupplier<String> titles;
+    private final JdbcClient jdbc;
+
+    RecordLookup(RecordTypes types, JdbcClient jdbc) {
+        this.titles = SingletonSupplier.of(() ->
+                types.all(Title.class).stream().map(Title::query).collect(Collectors.joining("\nUNION ALL ")));
+        this.jdbc = jdbc;
+    }
+
+    /** The titles of records of any type, in one query. Ids without a title are left out. */
+    public Map<UUID, String> titles(Collection<UUID> ids) {
+        Map<UUID, String> found = new HashMap<>();
+        if (!ids.isEmpty()) {
+            jdbc.sql("SELECT * FROM (" + titles.obtain() + ") titled (id, title) WHERE title <> ''")
+                    .param("ids", ids.toArray(UUID[]::new))
+                    .query(row -> {
+                        found.put(row.getObject(1, UUID.class), row.getString(2));
+                    });
+        }
+        return found;
+    }
+
+    /** Empty if the record does not exist or belongs to no initiative. */
+    public Optional<UUID> initiative(RecordType<?> type, UUID id) {
+        return type.first(Owner.class)
+                .flatMap(it -> jdbc.sql(it.query()).param("id", id).query(UUID.class).optional());
+    }
+}

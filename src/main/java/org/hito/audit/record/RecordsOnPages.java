@@ -1,0 +1,107 @@
+package org.hito.audit.record;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Difference;
+import org.hito.audit.record.Aspect.InitiativeSection;
+import org.hito.audit.record.Aspect.OtherPages;
+import org.hito.audit.record.PageContent.Mode;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Finds the records that a page shows besides its own, from the {@link PageContent} of all record types. */
+@Component
+class RecordsOnPages {
+
+    /** All declarations of one mode for one path. */
+    private record Combined(Mode mode, String path, Set<String> kinds, String query) {
+
+        Optional<UUID> id(String page) {
+            return new PagePath(path).thing(page);
+        }
+    }
+
+    private final SingletonSupplier<List<Combined>> pages;
+    private final SingletonSupplier<List<OtherPages>> others;
+    private final CurrentReader reader;
+    private final JdbcClient jdbc;
+
+    RecordsOnPages(RecordTypes types, CurrentReader reader, JdbcClient jdbc) {
+        this.pages = SingletonSupplier.of(() -> combine(types));
+        this.others = SingletonSupplier.of(() -> types.all(OtherPages.class));
+        this.reader = reader;
+        this.jdbc = jdbc;
+    }
+
+    private static List<Combined> combine(RecordTypes types) {
+        Stream<PageContent> listsOfSimpleRecords = types.all().stream()
+                .filter(type -> !type.fields().isEmpty())
+                .flatMap(type -> type.all(InitiativeSection.class).stream()
+                        .map(it -> PageContent.initiative(it.path(), type.name())));
+        return Stream.concat(types.all(PageContent.class).stream(), listsOfSimpleRecords)
+                .collect(Collectors.groupingBy(it -> it.mode() + it.path(), TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(same -> new Combined(
+                        same.get(0).mode(),
+                        same.get(0).path(),
+                        same.stream().flatMap(it -> it.kinds().stream()).collect(Collectors.toSet()),
+                        same.stream()
+                                .map(PageContent::query)
+                                .filter(Objects::nonNull)
+                                .collect(Collectors.joining("\nUNION ALL "))))
+                .toList();
+    }
+
+    List<Summary> on(String page) {
+        return Stream.concat(
+                        others.obtain().stream().map(it -> it.summary().apply(page)),
+                        pages.obtain().stream().map(it -> summary(it, page)))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<Summary> summary(Combined content, String page) {
+        return switch (content.mode) {
+            case INITIATIVE -> content.id(page).map(id -> new Summary(AuditStream.initiative(id), content.kinds));
+            case COMPARED -> content.id(page).flatMap(id -> compared(content, id));
+            case KNOWN -> content.id(page).map(id -> known(content, id));
+            case LIST ->
+                content.path.equals(page) && reader.isAuditor()
+                        ? Optional.of(new Summary(Set.of(), content.kinds, it -> true, false))
+                        : Optional.empty();
+        };
+    }
+
+    private Optional<Summary> compared(Combined content, UUID id) {
+        Set<AuditStream> streams = new HashSet<>();
+        Set<@Nullable String> shown = new HashSet<>();
+        jdbc.sql(content.query).param("id", id).query(row -> {
+            streams.add(new AuditStream(row.getString(1)));
+            shown.add(row.getString(2));
+        });
+        // a deleted record has no page, but its entry names what it belonged to
+        Predicate<Difference> isShown = it -> it.path() != null && shown.contains(it.path())
+                || it.ids().containsValue(id.toString())
+                || it.ids().values().stream().anyMatch(shown::contains);
+        return streams.isEmpty() ? Optional.empty() : Optional.of(new Summary(streams, content.kinds, isShown, true));
+    }
+
+    private Summary known(Combined content, UUID id) {
+        SingletonSupplier<Set<String>> shown = SingletonSupplier.of(() -> new HashSet<>(
+                jdbc.sql(content.query).param("id", id).query(String.class).list()));
+        return new Summary(
+                Set.of(), content.kinds, it -> it.path() != null && shown.obtain().contains(it.path()), false);
+    }
+}

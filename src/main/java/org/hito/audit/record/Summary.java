@@ -1,0 +1,55 @@
+package org.hito.audit.record;
+
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Difference;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Records that a page shows although their own page is another one: lists, totals, the files of a project.
+ *
+ * @param histories the audit streams with all entries about these records; empty for all streams
+ * @param kinds names of comparisons
+ * @param shown which of their differences concern the page
+ * @param compared whether the records are compared when an auditor opens the page; otherwise the last full comparison is used
+ * @param listed ids of records that are compared one by one instead, or null
+ */
+public record Summary(
+        Set<AuditStream> histories,
+        Set<String> kinds,
+        Predicate<Difference> shown,
+        boolean compared,
+        @Nullable Supplier<Set<String>> listed) {
+
+    /** Records that the page lists by id. The ids are loaded at most once. */
+    public static Summary listing(Set<AuditStream> histories, String kind, Supplier<Set<String>> ids) {
+        SingletonSupplier<Set<String>> once = SingletonSupplier.of(ids);
+        return new Summary(
+                histories,
+                Set.of(kind),
+                it -> it.ids().values().stream().anyMatch(once.obtain()::contains),
+                false,
+                once::obtain);
+    }
+
+    public Summary(Set<AuditStream> histories, Set<String> kinds, Predicate<Difference> shown, boolean compared) {
+        this(histories, kinds, shown, compared, null);
+    }
+
+    public Summary(AuditStream history, Set<String> kinds) {
+        this(history, kinds, it -> true);
+    }
+
+    public Summary(AuditStream history, Set<String> kinds, Predicate<Difference> shown) {
+        this(Set.of(history), kinds, shown, true);
+    }
+
+    boolean covers(Difference it) {
+        return (histories.isEmpty() || histories.contains(new AuditStream(it.stream())))
+                && kinds.contains(it.kind())
+                && shown.test(it);
+    }
+}

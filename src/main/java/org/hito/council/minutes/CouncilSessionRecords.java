@@ -1,0 +1,362 @@
+package org.hito.council.minutes;
+
+import static org.hito.audit.Comparison.AUTHOR;
+import static org.hito.audit.Comparison.NOTHING;
+import static org.hito.audit.Comparison.STATUS;
+import static org.hito.audit.Comparison.UNTOLD;
+import static org.hito.audit.record.ReadRule.READERS;
+import static org.hito.audit.record.RetentionClass.DECISIONS;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.TrailedRows;
+import org.hito.council.session.SessionAccess;
+import org.hito.council.session.SessionStatus;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Declares council sessions with their agendas. */
+@Component
+class CouncilSessionRecords implements RecordDeclaration {
+
+    private static final String SESSION = "session";
+    private static final String ROLL = "roll";
+    private static final List<String> CAME = List.of("seat", "institution", "person", "mode", "arrived", "left");
+    private static final String AGENDA = "agenda";
+    private static final String NUMBER = "number";
+    private static final String GROUNDS = "grounds";
+    private static final String HAND_OF = "handOf";
+    private static final List<String> POINT = List.of("round", "present", "needed");
+    private static final String CONVENED = "council.session-convened";
+    private static final String OPENED = "council.session-opened";
+    private static final String CLOSED = "council.session-closed";
+    private static final String CANCELLED = "council.session-cancelled";
+
+    private static final Map<String, SessionStatus> STANDS = Map.of(
+            CONVENED, SessionStatus.CONVENED,
+            OPENED, SessionStatus.OPEN,
+            CLOSED, SessionStatus.CLOSED,
+            CANCELLED, SessionStatus.CANCELLED);
+
+    private final TrailedRows rows;
+    private final SessionAccess access;
+
+    CouncilSessionRecords(TrailedRows rows, SessionAccess access) {
+        this.rows = rows;
+        this.access = access;
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("session", "council_session")
+                        .parts(
+                                "council_session_apology",
+                                "council_session_guest",
+                                "council_session_hand",
+                                "council_session_point",
+                                "council_session_remark",
+                                "council_session_seat",
+                                "council_agenda_paper",
+                                "council_agenda_proposal",
+                                "council_named_agenda",
+                                "council_usual_agenda")
+                        .readableBy(READERS)
+                        .events(
+                                "council.agenda-arranged",
+                                "council.apologies-sent",
+                                "council.apologies-taken-back",
+                                "council.guest-invited",
+                                "council.guest-removed",
+                                "council.hand-objected",
+                                "council.item-proposed",
+                                "council.named-agenda-kept",
+                                "council.named-agenda-removed",
+                                "council.paper-added",
+                                "council.paper-removed",
+                                "council.point-added",
+                                "council.point-ended",
+                                "council.point-heard",
+                                "council.point-left-out",
+                                "council.point-opened",
+                                "council.point-taken-up",
+                                "council.point-without-quorum",
+                                "council.proposal-withdrawn",
+                                "council.session-cancelled",
+                                "council.session-closed",
+                                "council.session-convened",
+                                "council.session-joined",
+                                "council.session-left",
+                                "council.session-moved",
+                                "council.session-opened",
+                                "council.session-remarked",
+                                "council.session-represented",
+                                "council.usual-agenda-kept")
+                        .processes(READERS, "council-session")
+                        .retainedAs(DECISIONS)
+                        .page("/sessions/{id}")
+                        .titledByNameOf("council_body", "body")
+                        .linkedBy("session", 60, access::visible)
+                        .shownOn(PageContent.known("/bodies/{id}", "SELECT '/sessions/' || id FROM council_session WHERE body = :id", "session"))
+                        .shownOn(PageContent.known("/sessions/{id}", "SELECT '/rounds/' || round FROM council_session_point WHERE session = :id AND round IS NOT NULL", "ballot", "resolution"))
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                kind(Set.of(CONVENED), List.of("mode", "place"), Match.LAST, "mode, place"),
+                kind(
+                                Set.of(CONVENED),
+                                List.of("secretary", "secondCall"),
+                                Match.COPY,
+                                "secretary, second_call AS \"secondCall\"")
+                        .since("secretary", "secondCall"),
+                kind(Set.of(CONVENED), List.of("convenedAt"), Match.COPY, "convened_at AS \"convenedAt\"")
+                        .since("convenedAt"),
+                // who was there when, once it is over
+                new Comparison(
+                                SESSION,
+                                Set.of(CLOSED),
+                                List.of(SESSION),
+                                List.of(ROLL),
+                                Match.COPY,
+                                rows.of(
+                                        "/sessions/{id}",
+                                        SESSION,
+                                        """
+                                        SELECT id AS session, body, (SELECT jsonb_agg(jsonb_build_object('seat', s.seat, 'institution', s.institution,
+                                            'person', s.person, 'mode', s.mode, 'arrived', s.arrived, 'left', s.gone) ORDER BY s.seat::text COLLATE "C")
+                                          FROM council_session_seat s WHERE s.session = council_session.id) AS "roll:json"
+                                        FROM council_session WHERE status = 'CLOSED'
+                                        """,
+                                        CouncilSessionRecords::came),
+                                (event, roll) -> roll instanceof List<?> seats ? inOrder(seats, CAME) : roll)
+                        .since(ROLL),
+                // what each point was about and became, once it is over
+                new Comparison(
+                                SESSION,
+                                Set.of(CLOSED),
+                                List.of(SESSION),
+                                List.of(AGENDA),
+                                Match.COPY,
+                                rows.of(
+                                        "/sessions/{id}",
+                                        SESSION,
+                                        """
+                                        SELECT id AS session, body, (SELECT jsonb_agg(jsonb_build_object('number', p.number, 'item', p.item,
+                                            'status', p.status) ORDER BY p.number)
+                                          FROM council_session_point p WHERE p.session = council_session.id) AS "agenda:json"
+                                        FROM council_session WHERE status = 'CLOSED'
+                                        """),
+                                (event, agenda) -> agenda instanceof List<?> points ? byNumber(points) : agenda)
+                        .since(AGENDA),
+                kind(Set.of(CONVENED, "council.session-moved"), List.of("planned"), Match.LAST, "planned"),
+                new Comparison(
+                        SESSION,
+                        STANDS.keySet(),
+                        List.of(SESSION),
+                        List.of(STATUS),
+                        Match.LAST,
+                        sessions("status"),
+                        (event, value) -> String.valueOf(STANDS.get(event))),
+                new Comparison(
+                                SESSION,
+                                Set.of(OPENED),
+                                List.of(SESSION),
+                                List.of("holders"),
+                                Match.COPY,
+                                sessions(
+                                        """
+                                        (SELECT jsonb_agg(s.seat || ' ' || coalesce(s.holder::text, 'null') ORDER BY s.seat::text COLLATE "C") FROM council_session_seat s
+                                          WHERE s.session = council_session.id) AS "holders:json"
+                                        """))
+                        .since("holders"),
+                new Comparison(
+                                SESSION,
+                                Set.of(OPENED),
+                                List.of(SESSION),
+                                List.of("seatPositions"),
+                                Match.COPY,
+                                sessions(
+                                        """
+                                        (SELECT jsonb_agg(jsonb_build_object('seat', s.seat, 'position', s.position, 'substitute', s.substitute)
+                                            ORDER BY s.seat::text COLLATE "C")
+                                          FROM council_session_seat s WHERE s.session = council_session.id) AS "seatPositions:json"
+                                        """),
+                                new Positions())
+                        .since("seatPositions"),
+                new Comparison(
+                                SESSION,
+                                Set.of(CLOSED, CANCELLED),
+                                List.of(SESSION),
+                                List.of(GROUNDS),
+                                Match.COPY,
+                                sessions(GROUNDS),
+                                // one that was held has none
+                                (event, grounds) ->
+                                        event.equals(CLOSED) ? NOTHING : Reading.unlessErased(event, grounds))
+                        .since(GROUNDS)
+                        .alwaysEntered(),
+                kind(Set.of(CLOSED, CANCELLED), List.of(AUTHOR), Match.COPY, "ended_by AS actor"),
+                // a point that was left as the session ended has no grounds of its own
+                new Comparison(
+                                SESSION,
+                                Set.of("council.point-left-out"),
+                                List.of(SESSION, NUMBER),
+                                List.of(GROUNDS),
+                                Match.COPY,
+                                rows.of(
+                                        "/sessions/{id}",
+                                        SESSION,
+                                        """
+                                SELECT p.session, p.number, s.body, p.grounds FROM council_session_point p JOIN council_session s ON s.id = p.session
+                                """),
+                                Reading::unlessErased)
+                        .since(GROUNDS)
+                        .alwaysEntered(),
+                // of one that was not taken up yet the table says that nobody was there
+                new Comparison(
+                                SESSION,
+                                Set.of(
+                                        "council.point-opened",
+                                        "council.point-without-quorum",
+                                        "council.point-taken-up"),
+                                List.of(SESSION, NUMBER),
+                                POINT,
+                                Match.COPY,
+                                rows.of(
+                                        "/sessions/{id}",
+                                        SESSION,
+                                        """
+                                        SELECT p.session, p.number, s.body, p.round, nullif(p.present, 0) AS present, nullif(p.needed, 0) AS needed
+                                        FROM council_session_point p JOIN council_session s ON s.id = p.session
+                                        """),
+                                (event, value) -> value == null ? NOTHING : "0".equals(value.toString()) ? null : value)
+                        .since(POINT.toArray(String[]::new))
+                        .alwaysEntered(),
+                // a hand is another seat's where the one that voted so shows none
+                new Comparison(
+                                SESSION,
+                                Set.of("council.ballot-by-hand", "council.choice-by-hand"),
+                                List.of("round", "seat"),
+                                List.of(HAND_OF),
+                                Match.COPY,
+                                rows.of(
+                                        "/sessions/{id}",
+                                        SESSION,
+                                        """
+                                        SELECT p.session, b.round, b.seat, h.seat AS "handOf", i.initiative, i.body
+                                        FROM council_ballot b JOIN council_session_point p ON p.round = b.round
+                                          JOIN council_round r ON r.id = b.round JOIN council_item i ON i.id = r.item
+                                          LEFT JOIN council_session_hand h ON h.session = p.session AND h.number = p.number AND h.seat = b.seat
+                                        WHERE b.way = 'HAND'
+                                        """),
+                                Reading.named("seat"))
+                        .since(HAND_OF),
+                // one who showed none, or voted before, has no such entry
+                new Comparison(
+                                SESSION,
+                                Set.of("council.ballot-by-hand"),
+                                List.of("round", "seat"),
+                                List.of("vote"),
+                                Match.COPY,
+                                rows.of(
+                                        "/sessions/{id}",
+                                        SESSION,
+                                        """
+                                        SELECT h.session, p.round, h.seat, h.vote, i.initiative, i.body
+                                        FROM council_session_hand h JOIN council_session_point p ON p.session = h.session AND p.number = h.number
+                                          JOIN council_round r ON r.id = p.round JOIN council_item i ON i.id = r.item WHERE h.option IS NULL
+                                        """))
+                        .since("vote"),
+                moment(Set.of(OPENED), "startedAt", "started"),
+                moment(Set.of(CLOSED, CANCELLED), "endedAt", "ended"));
+    }
+
+    /** Of everybody who was expected, the parts that stay as they are. */
+    private static final class Positions implements Reading {
+
+        @Override
+        public @Nullable Object of(String event, @Nullable Object roll) {
+            return roll instanceof List<?> seats
+                            && seats.stream()
+                                    .allMatch(it -> it instanceof Map<?, ?> seat && seat.containsKey("position"))
+                    ? inOrder(seats, List.of("seat", "position", "substitute"))
+                    : UNTOLD;
+        }
+
+        @Override
+        public String called(String field, String event, Map<String, @Nullable Object> data) {
+            return ROLL;
+        }
+    }
+
+    /** Moments as entries tell them. */
+    private static void came(Map<String, @Nullable Object> session) {
+        if (session.get(ROLL) instanceof List<?> roll) {
+            session.put(
+                    ROLL,
+                    roll.stream()
+                            .map(it -> it instanceof Map<?, ?> seat ? seated(seat) : it)
+                            .toList());
+        }
+    }
+
+    private static Object seated(Map<?, ?> seat) {
+        Map<String, @Nullable Object> told = new LinkedHashMap<>();
+        seat.forEach((name, value) -> told.put(String.valueOf(name), value));
+        for (String moment : List.of("arrived", "left")) {
+            TrailedRows.moment(moment).accept(told);
+        }
+        return told;
+    }
+
+    private static List<Object> inOrder(List<?> roll, List<String> parts) {
+        return roll.stream()
+                .map(it -> it instanceof Map<?, ?> seat ? parts(seat, parts) : Map.<String, @Nullable Object>of())
+                .sorted(Comparator.comparing(it -> String.valueOf(it.get("seat"))))
+                .map(it -> (Object) it)
+                .toList();
+    }
+
+    /** Entries have the points in the order in which they stood, which may be another one. */
+    private static List<Object> byNumber(List<?> agenda) {
+        return agenda.stream()
+                .map(it -> it instanceof Map<?, ?> point
+                        ? parts(point, List.of(NUMBER, "item", STATUS))
+                        : Map.<String, @Nullable Object>of())
+                .sorted(Comparator.comparing(
+                        it -> it.get(NUMBER) instanceof Number number ? number.intValue() : Integer.MAX_VALUE))
+                .map(it -> (Object) it)
+                .toList();
+    }
+
+    private static Map<String, @Nullable Object> parts(Map<?, ?> seat, List<String> names) {
+        Map<String, @Nullable Object> parts = new LinkedHashMap<>();
+        names.forEach(it -> parts.put(it, seat.get(it)));
+        return parts;
+    }
+
+    private Comparison moment(Set<String> events, String field, String column) {
+        return kind(events, List.of(field), Match.COPY, column + " AS \"" + field + "\"")
+                .since(field);
+    }
+
+    private Comparison kind(Set<String> events, List<String> fields, Match match, String values) {
+        return new Comparison(SESSION, events, List.of(SESSION), fields, match, sessions(values));
+    }
+
+    private Rows sessions(String values) {
+        return rows.of("/sessions/{id}", SESSION, "SELECT id AS session, body, " + values + " FROM council_session");
+    }
+}

@@ -1,0 +1,40 @@
+package org.hito.creation.arrival;
+
+import static org.hito.audit.record.ReadRule.READERS;
+import static org.hito.audit.record.RetentionClass.DECISIONS;
+
+import java.util.List;
+import org.hito.audit.record.PageFiles;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.springframework.stereotype.Component;
+
+/** Declares initiatives that were brought in after they had begun, with the minutes of their earlier milestones. */
+@Component
+class ArrivalRecords implements RecordDeclaration {
+
+    private static final String FILES =
+            "SELECT initiative AS id, initiative, files FROM creation_arrival_milestone";
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("arrival", "creation_arrival")
+                        .parts("creation_arrival_milestone")
+                        .readableBy(READERS)
+                        .events(
+                                "initiative.arrival-confirmed",
+                                "initiative.arrival-refused",
+                                "initiative.brought-in",
+                                "initiative.confirmation-asked",
+                                "initiative.earlier-launch-corrected",
+                                "initiative.earlier-milestone-corrected",
+                                "initiative.earlier-milestone-open",
+                                "initiative.earlier-minutes",
+                                "initiative.milestone-brought-in",
+                                "initiative.standing-corrected")
+                        .retainedAs(DECISIONS, "initiative.milestone-brought-in")
+                        .files(PageFiles.of("/initiatives/{id}/arrival", FILES))
+                        .evidence(FILES));
+    }
+}

@@ -1,0 +1,34 @@
+package org.hito.firms.anchor;
+
+import static org.hito.audit.record.ReadRule.TEAM;
+
+import java.util.List;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.springframework.stereotype.Component;
+
+/** Declares anchor firms and the firms that they pull along. */
+@Component
+class AnchorRecords implements RecordDeclaration {
+
+    private final AnchorFirms anchors;
+
+    AnchorRecords(AnchorFirms anchors) {
+        this.anchors = anchors;
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("anchor", "business_anchor")
+                        .parts("business_pull")
+                        .readableBy(TEAM)
+                        .events("business.anchor-changed", "business.anchor-ended", "business.anchor-named")
+                        .ownedBy("initiative")
+                        .referencesOrganisation("organisation", "business_pull.organisation")
+                        .page("/anchors/{id}")
+                        .listedOn("/initiatives/{id}/anchors")
+                        .titledByNameOf("organisation", "organisation")
+                        .linkedBy("anchor", 140, anchors::versions));
+    }
+}

@@ -1,0 +1,52 @@
+package org.hito.firms.network;
+
+import static org.hito.audit.record.ReadRule.READERS;
+
+import java.util.List;
+import org.hito.audit.record.PageFiles;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.springframework.stereotype.Component;
+
+/** Declares networks of firms with their members, rules and events. */
+@Component
+class FirmNetworkRecords implements RecordDeclaration {
+
+    private static final String FILES =
+            """
+            SELECT n.id, n.initiative, e.evidence AS files FROM business_network n JOIN business_network_event e ON e.network = n.id
+            """;
+
+    private final FirmNetworks networks;
+
+    FirmNetworkRecords(FirmNetworks networks) {
+        this.networks = networks;
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("network", "business_network")
+                        .parts(
+                                "business_network_member",
+                                "business_network_rules",
+                                "business_network_event",
+                                "business_network_presence")
+                        .readableBy(READERS)
+                        .events(
+                                "business.network-acted",
+                                "business.network-founded",
+                                "business.network-joined",
+                                "business.network-left",
+                                "business.network-met",
+                                "business.network-rules-changed")
+                        .ownedBy("initiative")
+                        .referencesOrganisation("business_network_member.organisation", "business_network_presence.organisation")
+                        .page("/networks/{id}")
+                        .listedOn("/initiatives/{id}/networks")
+                        .titledBy("name")
+                        .linkedBy("network", 130, networks::get)
+                        .files(PageFiles.of("/networks/{id}", FILES))
+                        .evidence(FILES));
+    }
+}

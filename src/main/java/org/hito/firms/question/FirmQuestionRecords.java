@@ -1,0 +1,23 @@
+package org.hito.firms.question;
+
+import static org.hito.audit.record.ReadRule.TEAM;
+
+import java.util.List;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.springframework.stereotype.Component;
+
+/** Declares the questions that an initiative puts to firms. */
+@Component
+class FirmQuestionRecords implements RecordDeclaration {
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("firm-question", "business_question")
+                        .readableBy(TEAM)
+                        .events("business.firm-to-call", "business.firm-written-to", "business.question-withdrawn")
+                        .processes(TEAM, "firm-call")
+                        .referencesOrganisation("organisation"));
+    }
+}

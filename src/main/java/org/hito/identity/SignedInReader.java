@@ -1,0 +1,20 @@
+package org.hito.identity;
+
+import org.hito.audit.record.CurrentReader;
+import org.springframework.stereotype.Component;
+
+/** Tells the audit module whether the signed-in user is an auditor. */
+@Component
+class SignedInReader implements CurrentReader {
+
+    private final People people;
+
+    SignedInReader(People people) {
+        this.people = people;
+    }
+
+    @Override
+    public boolean isAuditor() {
+        return people.current().has(Role.AUDITOR);
+    }
+}

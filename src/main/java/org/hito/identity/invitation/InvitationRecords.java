@@ -1,0 +1,21 @@
+package org.hito.identity.invitation;
+
+import java.util.List;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.springframework.stereotype.Component;
+
+/** Declares invitations to open an account. */
+@Component
+class InvitationRecords implements RecordDeclaration {
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("invitation-list", "invitation_list")
+                        .parts("invitation")
+                        .events("identity.invitation-withdrawn", "identity.person-invited")
+                        .address("/invitation-lists/{id}")
+                        .titledBy("file_name"));
+    }
+}

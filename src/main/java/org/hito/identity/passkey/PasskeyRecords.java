@@ -1,0 +1,18 @@
+package org.hito.identity.passkey;
+
+import java.util.List;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.springframework.stereotype.Component;
+
+/** Declares passkeys. */
+@Component
+class PasskeyRecords implements RecordDeclaration {
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("passkey", "passkey")
+                        .events("identity.passkey-added", "identity.passkey-removed", "identity.passkeys-taken"));
+    }
+}

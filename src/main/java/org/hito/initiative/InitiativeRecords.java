@@ -1,0 +1,33 @@
+package org.hito.initiative;
+
+import static org.hito.audit.record.ReadRule.READERS;
+
+import java.util.List;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.springframework.stereotype.Component;
+
+/** Declares initiatives. */
+@Component
+class InitiativeRecords implements RecordDeclaration {
+
+    private final InitiativeAccess access;
+
+    InitiativeRecords(InitiativeAccess access) {
+        this.access = access;
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("initiative", "initiative")
+                        .readableBy(READERS)
+                        .events("initiative.described", "initiative.registered", "initiative.registration-corrected")
+                        .ownedBy("id")
+                        .page("/initiatives/{id}")
+                        .linkedBy("initiative", 190, access::visible)
+                        .shownOn(PageContent.initiative("/initiatives/{id}/direction", "initiative"))
+                        .shownOn(PageContent.list("/initiatives", "initiative")));
+    }
+}

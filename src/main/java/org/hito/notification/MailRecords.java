@@ -1,0 +1,24 @@
+package org.hito.notification;
+
+import java.util.List;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.springframework.stereotype.Component;
+
+/** Declares outgoing mail. */
+@Component
+class MailRecords implements RecordDeclaration {
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("mail", "notification_mail")
+                        .events(
+                                "notification.all-retried",
+                                "notification.retried",
+                                "notification.test-failed",
+                                "notification.test-sent")
+                        .address("/mail-queue/{id}")
+                        .titledBy("subject"));
+    }
+}

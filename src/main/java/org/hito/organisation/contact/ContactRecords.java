@@ -1,0 +1,26 @@
+package org.hito.organisation.contact;
+
+import java.util.List;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.springframework.stereotype.Component;
+
+/** Declares the contact persons of organisations. */
+@Component
+class ContactRecords implements RecordDeclaration {
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("contact", "actor_contact")
+                        .events(
+                                "actor.consent-taken-back",
+                                "actor.consent-withdrawn",
+                                "actor.contact-erased",
+                                "actor.contact-recorded",
+                                "actor.earlier-contacts-erased")
+                        .referencesOrganisation("organisation")
+                        .address("/contacts/{id}")
+                        .titledByNameOf("organisation", "organisation"));
+    }
+}

@@ -1,0 +1,25 @@
+package org.hito.organisation.merge;
+
+import static org.hito.audit.record.ReadRule.AUDITORS;
+import static org.hito.audit.record.ReadRule.READERS;
+
+import java.util.List;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.springframework.stereotype.Component;
+
+/** Declares merges of organisations. The candidates for a merge are computed again after each one. */
+@Component
+class MergeRecords implements RecordDeclaration {
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("merge", "organisation_alike")
+                        .parts("organisation_uncompared")
+                        .readableBy(READERS)
+                        .events("actor.left-out", "actor.merged")
+                        .events(AUDITORS, "actor.organisations-merged")
+                        .keepsOrganisation("one", "other", "organisation_uncompared.organisation"));
+    }
+}

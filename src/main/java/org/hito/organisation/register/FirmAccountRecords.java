@@ -1,0 +1,64 @@
+package org.hito.organisation.register;
+
+import java.util.List;
+import java.util.Set;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Survivors;
+import org.hito.audit.record.TrailedRows;
+import org.hito.platform.PastMoment;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Compares the firm of each account with the audit log, because an account can read the data of its firm. */
+@Component
+class FirmAccountRecords implements RecordDeclaration {
+
+    private static final String FIRM = "organisation";
+
+    private final TrailedRows rows;
+    private final JdbcClient jdbc;
+
+    FirmAccountRecords(TrailedRows rows, JdbcClient jdbc) {
+        this.rows = rows;
+        this.jdbc = jdbc;
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.withoutTable("firm-account")
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        // people are told of as they are today, also on earlier days
+        return PastMoment.read() != null
+                ? List.of()
+                : List.of(
+                        firms("SELECT id AS person, organisation FROM person"),
+                        // as pages show it, also of earlier days: only where that is something else
+                        firms(
+                                """
+                                SELECT p.id AS person, a.organisation FROM person p LEFT JOIN person_access a ON a.person = p.id
+                                WHERE a.organisation IS DISTINCT FROM p.organisation
+                                """));
+    }
+
+    private Comparison firms(String where) {
+        return new Comparison(
+                        "account",
+                        Set.of(
+                                "identity.person-added",
+                                "identity.firm-account-opened",
+                                "identity.firm-account-changed"),
+                        List.of("person"),
+                        List.of(FIRM),
+                        Match.COPY,
+                        rows.of("/people/{id}", "person", where),
+                        new Survivors(jdbc))
+                .since(FIRM);
+    }
+}

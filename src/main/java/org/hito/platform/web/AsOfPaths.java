@@ -1,0 +1,14 @@
+package org.hito.platform.web;
+
+/** Says how a path treats {@code ?at=}. All paths are without a query string. */
+public interface AsOfPaths {
+
+    /** The parameter with the date, for pages and the API alike. */
+    String AT = "at";
+
+    /** Whether the path can be read as of a date. */
+    boolean isAsOf(String path);
+
+    /** Whether the path gives the same answer on every date. */
+    boolean isTimeless(String path);
+}

@@ -1,0 +1,20 @@
+package org.hito.publication.network;
+
+import java.util.List;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.springframework.stereotype.Component;
+
+/** Declares the other communities whose public pages are linked. */
+@Component
+class NeighbourRecords implements RecordDeclaration {
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("neighbour", "publication_neighbour")
+                        .events("publication.community-named", "publication.community-removed")
+                        .address("/communities/{id}")
+                        .titledBy("address"));
+    }
+}

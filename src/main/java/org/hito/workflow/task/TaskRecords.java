@@ -1,0 +1,37 @@
+package org.hito.workflow.task;
+
+import static org.hito.audit.record.ReadRule.FORM;
+import static org.hito.audit.record.ReadRule.READERS;
+
+import java.util.List;
+import org.hito.audit.record.PageFiles;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.springframework.stereotype.Component;
+
+/** Declares tasks. */
+@Component
+class TaskRecords implements RecordDeclaration {
+
+    /** The draft, and what was last submitted in the same form. */
+    private static final String FILES =
+            """
+            SELECT data FROM inbox_draft WHERE task = :task
+            UNION ALL SELECT e.data FROM inbox_task t JOIN inbox_entry e ON e.business_key = t.business_key AND e.form = t.form
+              WHERE t.id = :task
+            """;
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("task", "inbox_task")
+                        .readableBy(READERS)
+                        .events("task.claimed", "task.created", "task.given-back")
+                        .events(FORM, "task.submitted")
+                        .address("/tasks/{id}")
+                        .files(PageFiles.onPage("/tasks/{task}", FILES)
+                                .ofInitiative("SELECT initiative FROM inbox_task WHERE id = :task")),
+                RecordType.withoutTable("process-history")
+                        .events("audit.earlier-steps-recorded"));
+    }
+}
