@@ -8,7 +8,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
 import org.springframework.modulith.core.ApplicationModules;
 
-/** What a module may use, and where the engine's types may stand. */
+/** Which modules a module may use, and where Camunda types may appear. */
 class ModuleRulesTest {
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
@@ -24,7 +24,7 @@ class ModuleRulesTest {
     void typesOfTheEngineStayInTheirPackages() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("org.hito.workflow.engine..", "org.hito.workflow.task..", "..process..")
+                .resideOutsideOfPackages("org.hito.workflow..", "..process..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.camunda.bpm..")

@@ -1,18 +1,24 @@
-/** What whoever runs Hito has to know and to mend: steps that the process has given up, a disk that fills up, people who wait for access. */
+/**
+ * Pages and jobs for administrators: failed process steps, backups, data export, retention and metrics. It also warns
+ * about an incomplete setup.
+ */
 @ApplicationModule(
         allowedDependencies = {
-            "keeping",
-            "inbox",
-            "engine",
-            "identity",
-            "identity :: provider",
             "audit",
-            "audit :: copy",
-            "audit :: record",
-            "platform"
+            "audit :: *",
+            "document",
+            "document :: *",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "platform",
+            "workflow",
+            "workflow :: *"
         })
+@Tables(owned = {"upkeep_*"})
 @NullMarked
 package org.hito.admin;
 
+import org.hito.platform.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

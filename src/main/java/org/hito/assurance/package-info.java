@@ -1,7 +1,40 @@
-/** Tools for auditors: searches, integrity checks, proofs and findings. */
-@ApplicationModule
+/**
+ * Tools for auditors: searching the audit log, red flags, integrity checks and findings. It also exports proofs that
+ * can be verified without this server.
+ */
+@ApplicationModule(
+        allowedDependencies = {
+            "audit",
+            "audit :: *",
+            "council",
+            "council :: *",
+            "creation",
+            "creation :: *",
+            "dashboard",
+            "dashboard :: *",
+            "document",
+            "document :: *",
+            "firms",
+            "firms :: *",
+            "form",
+            "form :: *",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "organisation",
+            "organisation :: *",
+            "platform",
+            "project",
+            "project :: *",
+            "results",
+            "results :: *",
+            "workflow",
+            "workflow :: *"
+        })
+@Tables(owned = {"finding*", "portfolio_clue*"})
 @NullMarked
 package org.hito.assurance;
 
+import org.hito.platform.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

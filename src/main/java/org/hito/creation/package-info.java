@@ -1,37 +1,30 @@
 /**
- * Leads an initiative through its four phases: registration, dossier, checks, submission of milestones, hold, withdrawal
- * and launch. It owns the models of {@code bpmn/creation} and the forms of {@code forms/creation}.
+ * Leads a new initiative through the four phases of the method. Each phase builds a dossier, which the council approves
+ * at a milestone.
  */
 @ApplicationModule(
         allowedDependencies = {
-            "business :: anchor",
-            "business :: need",
-            "actor :: funding",
-            "actor :: merge",
-            "actor :: register",
-            "council :: advisory",
-            "council :: body",
-            "council :: condition",
-            "council :: item",
-            "council :: recusal",
-            "council :: round",
-            "council :: rule",
-            "inbox",
-            "inbox :: correction",
-            "inbox :: known",
-            "document",
-            "document :: sheet",
-            "initiative",
-            "engine",
-            "form",
-            "form :: typed",
-            "identity",
             "audit",
-            "audit :: record",
-            "platform"
+            "audit :: *",
+            "council",
+            "council :: *",
+            "document",
+            "document :: *",
+            "form",
+            "form :: *",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "organisation",
+            "organisation :: *",
+            "platform",
+            "workflow",
+            "workflow :: *"
         })
+@Tables(owned = {"creation_*"})
 @NullMarked
 package org.hito.creation;
 
+import org.hito.platform.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

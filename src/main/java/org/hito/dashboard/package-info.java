@@ -1,43 +1,31 @@
 /**
- * What people look at across the modules: home, initiatives, history, live diagrams, search and the auditor's pages. It
- * reads only; whatever is changed from one of its pages is done by a use case of the module that owns it.
+ * Pages that combine several modules: the start page, overviews, history, search, calendar and reports. It owns no
+ * tables.
  */
 @ApplicationModule(
         allowedDependencies = {
-            "project :: money",
-            "project :: paper",
-            "project :: register",
-            "business :: anchor",
-            "business :: encounter",
-            "business :: need",
-            "business :: network",
-            "actor :: enrolment",
-            "actor :: funding",
-            "actor :: register",
-            "actor :: service",
-            "results :: indicator",
-            "council :: advisory",
-            "council :: agenda",
-            "council :: ahead",
-            "council :: body",
-            "council :: condition",
-            "council :: decision",
-            "council :: item",
-            "council :: minutes",
-            "council :: round",
-            "council :: rule",
-            "council :: session",
-            "inbox",
-            "document",
-            "initiative",
-            "engine",
-            "engine :: history",
-            "form",
-            "community",
-            "identity",
             "audit",
-            "audit :: record",
-            "platform"
+            "audit :: *",
+            "council",
+            "council :: *",
+            "document",
+            "document :: *",
+            "firms",
+            "firms :: *",
+            "form",
+            "form :: *",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "organisation",
+            "organisation :: *",
+            "platform",
+            "project",
+            "project :: *",
+            "results",
+            "results :: *",
+            "workflow",
+            "workflow :: *"
         })
 @NullMarked
 package org.hito.dashboard;

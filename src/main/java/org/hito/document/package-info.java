@@ -1,10 +1,11 @@
 /**
- * Evidence files: kept by their content, checked for what they are, and handed to whoever may see the thing that they prove. Who
- * that is, each owner says.
+ * Stores uploaded evidence files and checks who may read them. It also reads spreadsheets for imports.
  */
-@ApplicationModule(allowedDependencies = {"initiative", "identity", "audit", "audit :: record", "platform"})
+@ApplicationModule(allowedDependencies = {"audit", "audit :: *", "identity", "identity :: *", "initiative", "platform"})
+@Tables(owned = {"document"})
 @NullMarked
 package org.hito.document;
 
+import org.hito.platform.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

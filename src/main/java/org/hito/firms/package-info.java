@@ -1,28 +1,30 @@
 /**
- * What firms get out of an initiative: what they need, what answers it, and what that brought them. It owns the model of
- * {@code bpmn/business} and the forms of {@code forms/business}.
+ * What firms get from an initiative: services, business encounters, networks and help with new markets. It also records
+ * their needs and the deals that follow.
  */
 @ApplicationModule(
         allowedDependencies = {
-            "project :: register",
-            "actor :: contact",
-            "actor :: enrolment",
-            "actor :: overview",
-            "actor :: register",
-            "actor :: service",
-            "document",
-            "inbox",
-            "initiative",
-            "community",
-            "engine",
-            "form",
-            "identity",
             "audit",
-            "audit :: record",
-            "platform"
+            "audit :: *",
+            "council",
+            "council :: *",
+            "document",
+            "document :: *",
+            "form",
+            "form :: *",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "organisation",
+            "organisation :: *",
+            "platform",
+            "workflow",
+            "workflow :: *"
         })
+@Tables(owned = {"business_*", "cluster_service", "encounter*", "service_*"})
 @NullMarked
 package org.hito.firms;
 
+import org.hito.platform.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

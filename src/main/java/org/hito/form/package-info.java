@@ -1,7 +1,6 @@
 /**
- * Reads Camunda Forms JSON, and checks, shows and prints data by it, so that one schema is the rule for the page and the
- * interface alike. Whatever lies outside the subset listed in {@code src/docs/forms.md} is refused when a schema is read;
- * owns no model folder.
+ * Reads Camunda forms, validates submitted data against them and prepares them for display. It uses no web, database or
+ * engine code.
  */
 @ApplicationModule(allowedDependencies = {"platform"})
 @NullMarked

@@ -1,10 +1,24 @@
 /**
- * People, their roles, sign-in and tokens. Seats are told by the module that owns them through
- * {@link org.hito.identity.SeatsOfPerson}.
+ * User accounts, roles, sign-in and API tokens. It also holds the settings of the community and erases personal data.
  */
-@ApplicationModule(allowedDependencies = {"audit", "audit :: record", "platform"})
+@ApplicationModule(allowedDependencies = {"audit", "audit :: *", "platform"})
+@Tables(
+        owned = {
+            "access_token",
+            "calendar_address",
+            "community_*",
+            "invitation*",
+            "keeping_*",
+            "newcomer",
+            "passkey",
+            "password_link",
+            "person*",
+            "sign_in_tries",
+            "spring_session*"
+        })
 @NullMarked
 package org.hito.identity;
 
+import org.hito.platform.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

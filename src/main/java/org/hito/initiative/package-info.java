@@ -1,10 +1,23 @@
 /**
- * The initiative: its register, state, phase and milestones, who belongs to it and who sees it. It owns no model; the
- * phases are led by {@code creation}.
+ * The cluster initiative, its team and who may see it. It also holds the events and interfaces through which domain
+ * modules cooperate without depending on each other.
  */
-@ApplicationModule(allowedDependencies = {"community", "identity", "audit", "audit :: record", "platform"})
+@ApplicationModule(
+        allowedDependencies = {
+            "audit",
+            "audit :: *",
+            "form",
+            "form :: *",
+            "identity",
+            "identity :: *",
+            "platform"
+        })
+@Tables(
+        owned = {"initiative*", "team_today"},
+        published = {"team_today"})
 @NullMarked
 package org.hito.initiative;
 
+import org.hito.platform.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

@@ -1,33 +1,28 @@
 /**
- * Tells people by mail what waits for them and what was decided: an outbox written with the effect, letters in the reader's
- * language, sending that loses nothing. It listens to the events of all modules and nobody depends on it.
+ * Sends email about events in other modules. A notice goes into an outbox in the same transaction as its cause and is
+ * delivered later.
  */
 @ApplicationModule(
         allowedDependencies = {
-            "actor :: contact",
-            "actor :: enrolment",
-            "council :: ahead",
-            "council :: body",
-            "council :: condition",
-            "council :: decision",
-            "council :: draft",
-            "council :: item",
-            "council :: minutes",
-            "council :: round",
-            "council :: rule",
-            "council :: session",
-            "finding",
-            "inbox",
-            "keeping",
-            "initiative",
-            "engine",
-            "community",
-            "identity",
+            "assurance",
+            "assurance :: *",
             "audit",
-            "platform"
+            "audit :: *",
+            "council",
+            "council :: *",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "organisation",
+            "organisation :: *",
+            "platform",
+            "workflow",
+            "workflow :: *"
         })
+@Tables(owned = {"notification_*"})
 @NullMarked
 package org.hito.notification;
 
+import org.hito.platform.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

@@ -1,39 +1,34 @@
 /**
- * An initiative that operates: its years, each planned, approved, reported on and closed, and the plan that it works by. It
- * owns the models of {@code bpmn/operation} and the forms of {@code forms/operation}.
+ * The life of an initiative after its creation: founding, yearly plans and reports, outreach and membership agreements.
+ * It ends with the orderly closing of the initiative.
  */
 @ApplicationModule(
         allowedDependencies = {
-            "project :: register",
-            "results :: start",
-            "results :: comparison",
-            "results :: design",
-            "results :: indicator",
-            "results :: measurement",
-            "results :: reading",
-            "project :: group",
-            "actor :: contact",
-            "actor :: funding",
-            "actor :: register",
-            "council :: advisory",
-            "council :: body",
-            "council :: condition",
-            "council :: item",
-            "council :: round",
-            "council :: rule",
-            "inbox",
-            "document",
-            "initiative",
-            "community",
-            "engine",
-            "form",
-            "identity",
             "audit",
-            "audit :: record",
-            "platform"
+            "audit :: *",
+            "council",
+            "council :: *",
+            "document",
+            "document :: *",
+            "form",
+            "form :: *",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "organisation",
+            "organisation :: *",
+            "platform",
+            "project",
+            "project :: *",
+            "results",
+            "results :: *",
+            "workflow",
+            "workflow :: *"
         })
+@Tables(owned = {"operation_*"})
 @NullMarked
 package org.hito.operation;
 
+import org.hito.platform.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

@@ -1,29 +1,28 @@
 /**
- * The organisations of the community, each registered once, and the part that they take in initiatives: place in the chain, what
- * they have committed to and what they contribute. Filled by hand with {@code forms/actor} and from the forms of the phases by
- * {@code creation}; owns the models of {@code bpmn/actor}.
+ * The register of organisations and their contacts. It records how they take part in initiatives and what they
+ * contribute.
  */
 @ApplicationModule(
         allowedDependencies = {
-            "council :: body",
-            "council :: item",
-            "council :: round",
-            "council :: rule",
-            "inbox",
-            "keeping",
-            "document",
-            "document :: sheet",
-            "initiative",
-            "community",
-            "engine",
-            "form",
-            "identity",
             "audit",
-            "audit :: record",
-            "platform"
+            "audit :: *",
+            "document",
+            "document :: *",
+            "form",
+            "form :: *",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "platform",
+            "workflow",
+            "workflow :: *"
         })
+@Tables(
+        owned = {"actor*", "contribution*", "enrolment", "organisation*", "resource_plan"},
+        published = {"actor_standing", "contribution_now"})
 @NullMarked
 package org.hito.organisation;
 
+import org.hito.platform.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

@@ -1,10 +1,13 @@
 /**
- * What every module needs and none owns: who is acting, problems, paging, the clock, layout and languages. It knows no
- * business word.
+ * Infrastructure that every module uses: the current user, permissions, errors, paging, the clock and the page layout.
+ * It also starts the database, writes backups and reads the tables as of a past date.
  */
 @ApplicationModule(
         allowedDependencies = {},
         type = ApplicationModule.Type.OPEN)
+@Tables(
+        owned = {"past_begin", "program_version"},
+        published = {"past_begin"})
 @NullMarked
 package org.hito.platform;
 

@@ -1,31 +1,31 @@
 /**
- * Projects of an initiative, which move by gate decisions only: idea, screening, formulation, execution, closing, and the
- * money that each gate releases. It owns the models of {@code bpmn/project} and the forms of {@code forms/project}.
+ * Projects and the working groups that carry them out. A project passes gates, which assess it and release its money.
  */
 @ApplicationModule(
         allowedDependencies = {
-            "results :: start",
-            "actor :: funding",
-            "actor :: register",
-            "council :: advisory",
-            "council :: body",
-            "council :: condition",
-            "council :: item",
-            "council :: round",
-            "council :: rule",
-            "community",
-            "inbox",
-            "document",
-            "initiative",
-            "engine",
-            "form",
-            "identity",
             "audit",
-            "audit :: record",
-            "platform"
+            "audit :: *",
+            "council",
+            "council :: *",
+            "document",
+            "document :: *",
+            "form",
+            "form :: *",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "organisation",
+            "organisation :: *",
+            "platform",
+            "results",
+            "results :: *",
+            "workflow",
+            "workflow :: *"
         })
+@Tables(owned = {"project*"})
 @NullMarked
 package org.hito.project;
 
+import org.hito.platform.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

@@ -1,29 +1,33 @@
 /**
- * What initiatives tell everybody, without signing in: pages that somebody approved, their figures drawn from records. It owns the
- * model of {@code bpmn/publication} and the forms of {@code forms/publication}.
+ * Prepares, approves and serves the public page of an initiative. It also reads the public data of other communities.
  */
 @ApplicationModule(
         allowedDependencies = {
-            "operation :: year",
-            "results :: indicator",
-            "results :: measurement",
-            "results :: reading",
-            "project :: register",
-            "actor :: funding",
-            "actor :: register",
-            "council :: body",
-            "inbox",
-            "inbox :: known",
-            "initiative",
-            "engine",
-            "form",
-            "identity",
             "audit",
-            "audit :: record",
-            "platform"
+            "audit :: *",
+            "council",
+            "council :: *",
+            "form",
+            "form :: *",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "operation",
+            "operation :: *",
+            "organisation",
+            "organisation :: *",
+            "platform",
+            "project",
+            "project :: *",
+            "results",
+            "results :: *",
+            "workflow",
+            "workflow :: *"
         })
+@Tables(owned = {"publication_*"})
 @NullMarked
 package org.hito.publication;
 
+import org.hito.platform.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

@@ -1,28 +1,30 @@
 /**
- * What an initiative achieves and, apart, how its cluster does: indicators with frozen baselines, measurements with evidence, and
- * what a decision table reads in them. It owns the table of {@code bpmn/results} and the forms of {@code forms/results}.
+ * Indicators with their baselines, targets and measurements. They show what an initiative achieves and how its cluster
+ * develops.
  */
 @ApplicationModule(
         allowedDependencies = {
-            "actor :: enrolment",
-            "actor :: register",
-            "council :: item",
-            "council :: round",
-            "council :: rule",
-            "inbox",
-            "document",
-            "document :: sheet",
-            "initiative",
-            "engine",
-            "form",
-            "form :: typed",
-            "identity",
             "audit",
-            "audit :: record",
-            "platform"
+            "audit :: *",
+            "council",
+            "council :: *",
+            "document",
+            "document :: *",
+            "form",
+            "form :: *",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "organisation",
+            "organisation :: *",
+            "platform",
+            "workflow",
+            "workflow :: *"
         })
+@Tables(owned = {"results_*"})
 @NullMarked
 package org.hito.results;
 
+import org.hito.platform.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

@@ -1,7 +1,24 @@
-/** The process engine and the tasks that it gives to people. */
-@ApplicationModule
+/**
+ * Runs the BPMN and DMN models on the embedded Camunda engine. It gives people their tasks, with forms and drafts, and
+ * contains no business rule.
+ */
+@ApplicationModule(
+        allowedDependencies = {
+            "audit",
+            "audit :: *",
+            "document",
+            "document :: *",
+            "form",
+            "form :: *",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "platform"
+        })
+@Tables(owned = {"act_*", "engine_*", "inbox_*"})
 @NullMarked
 package org.hito.workflow;
 
+import org.hito.platform.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

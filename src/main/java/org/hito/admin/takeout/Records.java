@@ -2,6 +2,7 @@ package org.hito.admin.takeout;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.hito.platform.DirectTableAccess;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -13,6 +14,7 @@ import org.springframework.stereotype.Component;
  * that goes as it is.
  */
 @Component
+@DirectTableAccess("The data export copies every table.")
 class Records {
 
     private static final String FOUND =

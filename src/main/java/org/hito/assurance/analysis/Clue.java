@@ -97,8 +97,8 @@ public enum Clue {
     private static final String BECAME =
             "'business.commitment-kept', 'business.commitment-partly-kept', 'business.commitment-not-kept'";
 
-    private static final String MOVED = "contribution_movement it WHERE it.kind = 'SPENT' AND it.contribution";
-    private static final String SPENT = "project_spending it WHERE it.contribution IS NULL AND it.project";
+    private static final String MOVED = "FROM contribution_movement it WHERE it.kind = 'SPENT' AND it.contribution";
+    private static final String SPENT = "FROM project_spending it WHERE it.contribution IS NULL AND it.project";
 
     final String condition;
 
@@ -114,7 +114,7 @@ public enum Clue {
     /** What the entries of earlier versions leave out: each of them has a row, in the same order. */
     private static String row(String value, String rows) {
         return """
-                (SELECT %1$s FROM %2$s = CAST(d ->> '%3$s' AS uuid) ORDER BY it.recorded_at, it.id
+                (SELECT %1$s %2$s = CAST(d ->> '%3$s' AS uuid) ORDER BY it.recorded_at, it.id
                   OFFSET (SELECT count(*) FROM audit_entry p JOIN audit_value w USING (stream, seq) WHERE p.stream = e.stream
                     AND p.event = e.event AND p.seq < e.seq AND audit_readable(w.data) ->> '%3$s' = d ->> '%3$s') LIMIT 1)"""
                 .formatted(value, rows, rows.substring(rows.lastIndexOf('.') + 1));

@@ -2,8 +2,10 @@ package org.hito.identity.erasure;
 
 import java.util.Arrays;
 import java.util.regex.Pattern;
+import org.hito.platform.DirectTableAccess;
 
 /** What takes room in the database; the words of each are {@code keeping.stored.<NAME>} in i18n. */
+@DirectTableAccess("Groups all tables to report their size on disk.")
 public enum StoredKind {
     /** Entries of the trail, with what proves them and what they are found by. */
     HISTORIES("public\\.audit_"),

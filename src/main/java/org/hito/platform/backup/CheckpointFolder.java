@@ -12,8 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.hito.platform.DirectTableAccess;
 
 /** The signed checkpoints and their key, as a backup finds them in the data folder at one moment. */
+@DirectTableAccess("A backup checks its checkpoints before the audit module is running.")
 record CheckpointFolder(Path folder, List<Path> files) {
 
     private static final String KEY = "signing.key";

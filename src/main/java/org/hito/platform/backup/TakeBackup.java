@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.hito.platform.DirectTableAccess;
 import org.hito.platform.backup.BackupContents.Table;
 import org.hito.platform.startup.ProgramVersion;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Writes a backup while people work. The checkpoints are listed first and the rows are read as of one moment after it, so that the
  * database has all that they have seen; no checkpoint can be added to it in between.
  */
+@DirectTableAccess("A backup copies every table.")
 public final class TakeBackup {
 
     private static final String TABLES =

@@ -1,6 +1,6 @@
 /**
  * The Camunda engine: its configuration, the deployment of {@code bpmn/} and {@code forms/}, and the few calls that other
- * modules need. No Camunda type leaves this package but to {@code inbox} and the {@code process} packages.
+ * modules need. Camunda types appear only in this module and in {@code process} packages.
  */
 @NamedInterface("engine")
 @NullMarked

@@ -96,7 +96,7 @@ class ModelContractTest {
     void namesTheFileLikeTheProcessAndTheFolderLikeTheModule(ModelFile model) {
         assertThat(model.elements("process")).hasSize(1);
         assertThat(process(model).getAttribute("id")).isEqualTo(model.id()).matches("[a-z]+(-[a-z]+)*");
-        assertThat(Path.of("src/main/java/org/hito", model.module())).isDirectory();
+        assertThat(packageOf(model.module())).isDirectory();
     }
 
     @ParameterizedTest
@@ -235,9 +235,7 @@ class ModelContractTest {
     void waitsForMessagesNamedByWhatHasHappened() {
         assertThat(inAllProcesses("message")).isNotEmpty().allSatisfy(message -> {
             assertThat(message.getAttribute("name")).matches("[a-z]+\\.[a-z-]*[a-z]+(ed|wn|ld)");
-            assertThat(Path.of(
-                            "src/main/java/org/hito",
-                            message.getAttribute("name").split("\\.")[0]))
+            assertThat(packageOf(message.getAttribute("name").split("\\.")[0]))
                     .isDirectory();
         });
     }
@@ -325,5 +323,12 @@ class ModelContractTest {
 
     static String kebab(String camel) {
         return camel.replaceAll("(?<!^)([A-Z])", "-$1").toLowerCase(Locale.ROOT);
+    }
+
+    /** Model folders and message names are permanent, so some differ from the name of their package. */
+    private static Path packageOf(String name) {
+        Map<String, String> packages =
+                Map.of("actor", "organisation", "business", "firms", "finding", "assurance/finding");
+        return Path.of("src/main/java/org/hito", packages.getOrDefault(name, name));
     }
 }
