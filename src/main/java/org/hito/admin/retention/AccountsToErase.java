@@ -77,7 +77,7 @@ class AccountsToErase implements ErasablePeople {
                           JOIN audit_entry e ON e.stream = 'system' AND e.event = 'identity.person-disabled'
                           JOIN audit_value v ON v.stream = e.stream AND v.seq = e.seq AND position(p.id::text IN v.data) > 0
                         WHERE NOT p.enabled AND p.username NOT LIKE 'erased-%'
-                        GROUP BY p.id HAVING max(e.at) < ? ORDER BY since, p.id
+                        GROUP BY p.id, p.display_name HAVING max(e.at) < ? ORDER BY since, p.id
                         """)
                 .param(Timestamp.from(
                         now.atOffset(ZoneOffset.UTC).minusYears(years).toInstant()))

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Team;
+import org.hito.organisation.register.OrganisationLocks;
 import org.hito.platform.Cursor;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
@@ -38,19 +39,17 @@ class DeliveryTable {
 
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
+    private final OrganisationLocks locks;
 
-    DeliveryTable(JdbcClient jdbc, InitiativeAccess access) {
+    DeliveryTable(JdbcClient jdbc, InitiativeAccess access, OrganisationLocks locks) {
         this.access = access;
         this.jdbc = jdbc;
+        this.locks = locks;
     }
 
     /** Lets deliveries to the same firm come one after another; false if there is none with that id. */
     boolean lockFirm(UUID organisation) {
-        return jdbc.sql("SELECT id FROM organisation WHERE id = ? AND merged_into IS NULL FOR NO KEY UPDATE")
-                .param(organisation)
-                .query(UUID.class)
-                .optional()
-                .isPresent();
+        return locks.lock(organisation);
     }
 
     /** The last free delivery of the line to the firm between two days, both left out. */

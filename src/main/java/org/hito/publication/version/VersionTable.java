@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.initiative.InitiativeLocks;
 import org.hito.platform.CanonicalJson;
 import org.hito.platform.NotFound;
 import org.hito.platform.ReadOnce;
@@ -36,10 +37,12 @@ class VersionTable {
     private final JsonMapper json;
 
     private volatile List<PageVersion> lastRead = List.of();
+    private final InitiativeLocks locks;
 
-    VersionTable(JdbcClient jdbc, JsonMapper json) {
+    VersionTable(JdbcClient jdbc, JsonMapper json, InitiativeLocks locks) {
         this.jdbc = jdbc;
         this.json = json;
+        this.locks = locks;
     }
 
     /** Newest first. */
@@ -96,10 +99,7 @@ class VersionTable {
 
     /** Whoever changes versions of an initiative does so alone. */
     void lock(UUID initiative) {
-        jdbc.sql("SELECT id FROM initiative WHERE id = ? FOR NO KEY UPDATE")
-                .param(initiative)
-                .query(UUID.class)
-                .single();
+        locks.lock(initiative);
     }
 
     /** In the place of the one that is still being prepared, if there is one. */
