@@ -2,3 +2,5 @@
 @NamedInterface("web")
 @org.jspecify.annotations.NullMarked
 package org.hito.dashboard.web;
+
+import org.springframework.modulith.NamedInterface;
