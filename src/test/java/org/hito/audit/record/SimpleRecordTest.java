@@ -35,7 +35,7 @@ class SimpleRecordTest {
             .events(EVENT)
             .identifiedBy("notice", Notice::id)
             .audited("text", "told", Notice::text)
-            .audited("day", "day", Notice::day)
+            .audited("day", "on_day", Notice::day)
             .audited("reach", "reach", Notice::reach)
             .auditedFiles("documents", "material", Notice::files);
 
