@@ -3,6 +3,7 @@ package org.hito.platform.web;
 import org.hito.platform.StoredWord;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
+import org.springframework.core.annotation.Order;
 import org.springframework.http.MediaType;
 import org.springframework.http.converter.HttpMessageConverter;
 import org.springframework.http.server.ServerHttpRequest;
@@ -14,6 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Programs are told beside the answer, as pages are, which words of the database others stand in for. */
 @ControllerAdvice
+@Order(0) // before other advice turns the record into a JSON tree
 class UnknownWords implements ResponseBodyAdvice<Object> {
 
     private final JsonMapper json;
