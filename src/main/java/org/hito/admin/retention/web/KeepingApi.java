@@ -8,19 +8,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.admin.retention.CaseHolds;
-import org.hito.admin.retention.ErasablePeople.Due;
-import org.hito.admin.retention.Erasure;
-import org.hito.admin.retention.Ground;
-import org.hito.admin.retention.Hold;
 import org.hito.admin.retention.KeepingOverview;
-import org.hito.admin.retention.KeptFor;
 import org.hito.admin.retention.LeftBehind;
 import org.hito.admin.retention.PersonErasure;
-import org.hito.admin.retention.StandingErasures.Erased;
 import org.hito.admin.retention.StoredRoom;
 import org.hito.admin.retention.StoredRoom.Stored;
+import org.hito.identity.erasure.CaseHolds;
+import org.hito.identity.erasure.ErasablePeople.Due;
+import org.hito.identity.erasure.Erasure;
+import org.hito.identity.erasure.Ground;
+import org.hito.identity.erasure.Hold;
+import org.hito.identity.erasure.KeptFor;
+import org.hito.identity.erasure.StandingErasures.Erased;
 import org.hito.platform.Ids;
+import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -120,6 +121,7 @@ class KeepingApi {
         return left.by(of(id));
     }
 
+    @TodayOnly
     @GetMapping("/api/people/{id}/erasure")
     @Operation(summary = "What would be erased of a person, and what stays")
     Erasure.Outlook look(@PathVariable String id) {

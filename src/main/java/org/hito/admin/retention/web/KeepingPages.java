@@ -5,20 +5,21 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.admin.retention.CaseHolds;
-import org.hito.admin.retention.Ground;
 import org.hito.admin.retention.KeepingOverview;
-import org.hito.admin.retention.KeptFor;
 import org.hito.admin.retention.LeftBehind;
-import org.hito.admin.retention.MailsKept;
 import org.hito.admin.retention.PersonErasure;
 import org.hito.admin.retention.StoredRoom;
 import org.hito.admin.retention.StoredRoom.Stored;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
+import org.hito.identity.erasure.CaseHolds;
+import org.hito.identity.erasure.Ground;
+import org.hito.identity.erasure.KeptFor;
+import org.hito.identity.erasure.MailsKept;
 import org.hito.platform.Ids;
 import org.hito.platform.ProblemException;
+import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -109,6 +110,7 @@ class KeepingPages {
     }
 
     /** @param whole with what was found, which takes the longer the more was ever written: the page asks for it once it stands */
+    @TodayOnly
     @GetMapping("/people/{id}/erasure")
     String person(@PathVariable String id, @RequestParam(defaultValue = "false") boolean whole, Model model) {
         UUID person = of(id);

@@ -1,0 +1,96 @@
+package org.hito.identity.erasure;
+
+import static org.hito.audit.Comparison.AUTHOR;
+import static org.hito.audit.Comparison.UNTOLD;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Row;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.ErasedWords;
+import org.hito.audit.record.PagePath;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Summary;
+import org.hito.audit.record.TrailedRows;
+import org.hito.platform.PastMoment;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Declares legal holds, which stop the erasure of a person, and the erasures themselves. */
+@Component
+class HoldRecords implements RecordDeclaration {
+
+    private static final String HOLD = "hold";
+    private static final String GROUNDS = "grounds";
+    private static final String SET = "keeping.hold-set";
+    private static final String LIFTED = "keeping.hold-lifted";
+    private static final String ALL = "/retention";
+    private static final PagePath ERASURE = new PagePath("/people/{id}/erasure");
+
+    private final TrailedRows rows;
+
+    HoldRecords(TrailedRows rows) {
+        this.rows = rows;
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("hold", "keeping_hold")
+                        .events("keeping.data-erased", "keeping.hold-lifted", "keeping.hold-set")
+                        .shownOn(this::summary)
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
+                                HOLD,
+                                Set.of(SET),
+                                List.of(HOLD),
+                                List.of("person", GROUNDS, AUTHOR, "setAt"),
+                                Match.LAST,
+                                listed(
+                                        "SELECT id AS hold, about AS person, grounds, set_by AS actor, set_at AS \"setAt\" FROM keeping_hold"),
+                                HoldRecords::said)
+                        .since(GROUNDS, "setAt"),
+                new Comparison(
+                                HOLD,
+                                Set.of(LIFTED),
+                                List.of(HOLD),
+                                List.of(GROUNDS, AUTHOR, "settledAt"),
+                                Match.LAST,
+                                listed(
+                                        """
+                                        SELECT id AS hold, lifted_for AS grounds, lifted_by AS actor, lifted_at AS "settledAt" FROM keeping_hold
+                                        WHERE lifted_at IS NOT NULL
+                                        """),
+                                HoldRecords::said)
+                        .since(GROUNDS, "settledAt"));
+    }
+
+    /** Words of somebody who was erased are gone from both. */
+    private static @Nullable Object said(String event, @Nullable Object value) {
+        return ErasedWords.areMarkedIn(value) ? UNTOLD : value;
+    }
+
+    /** One list shows them all. */
+    private Rows listed(String query) {
+        Rows all = rows.of("/retention/holds/{id}", HOLD, query);
+        return () -> all.all().stream()
+                .map(it -> new Row(it.stream(), it.values(), ALL))
+                .toList();
+    }
+
+    private Optional<Summary> summary(String page) {
+        return PastMoment.read() == null
+                        && (page.equals(ALL) || ERASURE.thing(page).isPresent())
+                ? Optional.of(new Summary(AuditStream.SYSTEM, Set.of(HOLD)))
+                : Optional.empty();
+    }
+}

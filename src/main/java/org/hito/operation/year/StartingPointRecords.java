@@ -1,0 +1,51 @@
+package org.hito.operation.year;
+
+import java.util.List;
+import java.util.Set;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.TrailedRows;
+import org.springframework.stereotype.Component;
+
+/**
+ * Compares the starting baselines of projects and yearly actions with the audit log. It is here because this is the lowest
+ * module that knows both.
+ */
+@Component
+class StartingPointRecords implements RecordDeclaration {
+
+    private final TrailedRows rows;
+
+    StartingPointRecords(TrailedRows rows) {
+        this.rows = rows;
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.withoutTable("starting-point")
+                        .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(new Comparison(
+                "starting-point",
+                Set.of("results.starting-point-frozen"),
+                List.of("work", "indicator"),
+                List.of("baseline", "day", "source"),
+                Match.LAST,
+                rows.of(
+                        "{id}",
+                        "path",
+                        """
+                        SELECT s.work, s.indicator, s.value AS baseline, s.on_day AS day, s.source, coalesce(p.initiative, y.initiative) AS initiative,
+                          coalesce('/projects/' || p.id, '/initiatives/' || y.initiative || '/years/' || y.year) AS path
+                        FROM results_starting_point s LEFT JOIN project p ON p.id = s.work
+                          LEFT JOIN operation_action a ON a.id = s.work LEFT JOIN operation_year y ON y.id = a.year
+                        """),
+                Reading::unlessErased));
+    }
+}
