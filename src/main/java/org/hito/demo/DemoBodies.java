@@ -4,6 +4,8 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.council.body.AddBody;
 import org.hito.council.body.AddSeat;
 import org.hito.council.body.Bodies;
@@ -12,6 +14,7 @@ import org.hito.council.body.FirmPost;
 import org.hito.council.body.GiveSeat;
 import org.hito.council.body.GiveSubstitute;
 import org.hito.council.body.Position;
+import org.hito.council.body.Seat;
 import org.hito.council.body.Sector;
 import org.hito.council.rule.CouncilRule;
 import org.hito.demo.DatedActs.Act;
@@ -32,23 +35,13 @@ class DemoBodies {
     private final DemoActs acts;
     private final Bodies bodies;
     private final AddBody addBody;
-    private final AddSeat addSeat;
-    private final GiveSeat giveSeat;
-    private final GiveSubstitute giveSubstitute;
+    private final Commands runner;
 
-    DemoBodies(
-            DemoActs acts,
-            Bodies bodies,
-            AddBody addBody,
-            AddSeat addSeat,
-            GiveSeat giveSeat,
-            GiveSubstitute giveSubstitute) {
+    DemoBodies(DemoActs acts, Bodies bodies, AddBody addBody, Commands runner) {
         this.acts = acts;
         this.bodies = bodies;
         this.addBody = addBody;
-        this.addSeat = addSeat;
-        this.giveSeat = giveSeat;
-        this.giveSubstitute = giveSubstitute;
+        this.runner = runner;
     }
 
     /** The promoter council, and who is to stand in for its members later. */
@@ -70,24 +63,27 @@ class DemoBodies {
 
     private void add(BodyKind kind, Council told, @Nullable UUID initiative) {
         CouncilRule rule = told.rule() == null ? CouncilRule.SIMPLE : told.rule();
-        UUID body = addBody.execute(kind, told.name(), rule, initiative, true);
+        UUID body = addBody.addToDemonstration(kind, told.name(), rule, initiative).id();
         told.seats().forEach(it -> seat(body, it, told.founded()));
     }
 
     private void seat(UUID body, SeatOf seat, LocalDate since) {
-        UUID id = addSeat.execute(
-                body, Position.valueOf(seat.position()), seat.institution(), Sector.valueOf(seat.sector()));
+        Position position = Position.valueOf(seat.position());
+        runner.run(AddSeat.class, Target.of(body), new AddSeat.NewSeat(position, seat.institution(), Sector.valueOf(seat.sector())));
+        List<Seat> seats = bodies.seats(body);
+        UUID id = seats.get(seats.size() - 1).id();
         FirmPost post = seat.post() == null ? null : FirmPost.valueOf(seat.post());
-        giveSeat.execute(id, acts.id(seat.holder()), since, post);
+        runner.run(GiveSeat.class, Target.of(body).with("seat", id), new GiveSeat.Holder(seat.holder(), since, post));
     }
 
     private void standIn(String institution, StandIn substitute) {
-        UUID seat = bodies.seats(council()).stream()
+        UUID body = council();
+        UUID seat = bodies.seats(body).stream()
                 .filter(it -> it.institution().equals(institution))
                 .findFirst()
                 .orElseThrow()
                 .id();
-        giveSubstitute.execute(seat, acts.id(substitute.person()), substitute.since(), null);
+        runner.run(GiveSubstitute.class, Target.of(body).with("seat", seat), new GiveSubstitute.Substitute(substitute.person(), substitute.since(), null));
     }
 
     /** The promoter council of the community. */

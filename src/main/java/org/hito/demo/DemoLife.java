@@ -8,10 +8,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.command.SentGrounds;
+import org.hito.command.Target;
 import org.hito.council.advisory.CloseConsultation;
 import org.hito.council.advisory.Consultations;
 import org.hito.council.body.BodyKind;
 import org.hito.council.round.Recuse;
+import org.hito.council.round.SentRecusal;
 import org.hito.creation.phase.HoldInitiative;
 import org.hito.creation.phase.ResumeInitiative;
 import org.hito.creation.registration.RegisterInitiativeStart;
@@ -60,8 +64,7 @@ class DemoLife {
     private final DemoBodies bodies;
     private final DemoActors actors;
     private final Consultations consultations;
-    private final CloseConsultation endOpinions;
-    private final Recuse recuse;
+    private final Commands runner;
     private final HoldInitiative hold;
     private final ResumeInitiative resume;
     private final JsonMapper json;
@@ -76,8 +79,7 @@ class DemoLife {
             DemoBodies bodies,
             DemoActors actors,
             Consultations consultations,
-            CloseConsultation endOpinions,
-            Recuse recuse,
+            Commands runner,
             HoldInitiative hold,
             ResumeInitiative resume,
             JsonMapper json) {
@@ -90,8 +92,7 @@ class DemoLife {
         this.bodies = bodies;
         this.actors = actors;
         this.consultations = consultations;
-        this.endOpinions = endOpinions;
-        this.recuse = recuse;
+        this.runner = runner;
         this.hold = hold;
         this.resume = resume;
         this.json = json;
@@ -176,9 +177,9 @@ class DemoLife {
     private void act(UUID initiative, Step step) {
         String grounds = String.valueOf(step.grounds());
         switch (step.what()) {
-            case "end-opinions" -> endOpinions.byDirector(asked(initiative), grounds);
+            case "end-opinions" -> runner.run(CloseConsultation.class, Target.of(asked(initiative)), SentGrounds.of(grounds));
             case "recuse" ->
-                recuse.execute(votes.open(initiative, null).orElseThrow().id(), grounds);
+                runner.run(Recuse.class, Target.of(votes.open(initiative, null).orElseThrow().id()), new SentRecusal(grounds, null, null));
             case "hold" -> hold.execute(initiative, grounds, step.untilDate());
             case "resume" -> resume.execute(initiative, grounds);
             default -> throw new IllegalStateException("The demonstration knows no step " + step.what());

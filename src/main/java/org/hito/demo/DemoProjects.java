@@ -7,6 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.command.Commands;
+import org.hito.command.SentGrounds;
+import org.hito.command.Target;
 import org.hito.council.advisory.CloseConsultation;
 import org.hito.demo.Story.Decided;
 import org.hito.demo.Story.Venture;
@@ -44,7 +47,7 @@ class DemoProjects {
     private final RecordSpending spend;
     private final InboxTasks tasks;
     private final DemoVotes votes;
-    private final CloseConsultation endOpinions;
+    private final Commands runner;
     private final DemoInitiatives initiatives;
     private final DemoGroups groups;
     private final GateDeciders gateDeciders;
@@ -59,7 +62,7 @@ class DemoProjects {
             RecordSpending spend,
             InboxTasks tasks,
             DemoVotes votes,
-            CloseConsultation endOpinions,
+            Commands runner,
             DemoInitiatives initiatives,
             DemoGroups groups,
             GateDeciders gateDeciders,
@@ -72,7 +75,7 @@ class DemoProjects {
         this.spend = spend;
         this.tasks = tasks;
         this.votes = votes;
-        this.endOpinions = endOpinions;
+        this.runner = runner;
         this.initiatives = initiatives;
         this.groups = groups;
         this.gateDeciders = gateDeciders;
@@ -147,8 +150,7 @@ class DemoProjects {
             case OPINION ->
                 acts.run(
                         DIRECTOR,
-                        () -> endOpinions.byDirector(
-                                UUID.fromString(task.businessKey()), "Ya se oyó a quienes conocen el tema de cerca."));
+                        () -> runner.run(CloseConsultation.class, Target.of(UUID.fromString(task.businessKey())), SentGrounds.of("Ya se oyó a quienes conocen el tema de cerca.")));
             case DemoVotes.TASK -> {
                 if (venture.votes() != null) {
                     venture.votes().forEach(it -> votes.cast(initiative, project, it));

@@ -9,12 +9,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.council.body.Bodies;
 import org.hito.council.item.Item;
 import org.hito.council.round.AgendaItems;
 import org.hito.council.round.CastBallot;
 import org.hito.council.round.Recuse;
 import org.hito.council.round.RoundList;
+import org.hito.council.round.SentRecusal;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.AttendanceMode;
 import org.hito.council.session.CloseSession;
@@ -62,7 +65,7 @@ class DemoSession {
     private final TakeAttendance attendance;
     private final OpenPoint open;
     private final CastBallot cast;
-    private final Recuse recuse;
+    private final Commands runner;
     private final ShowHands showHands;
     private final CountPoint count;
     private final CloseSession close;
@@ -82,7 +85,7 @@ class DemoSession {
             TakeAttendance attendance,
             OpenPoint open,
             CastBallot cast,
-            Recuse recuse,
+            Commands runner,
             ShowHands showHands,
             CountPoint count,
             CloseSession close,
@@ -100,7 +103,7 @@ class DemoSession {
         this.attendance = attendance;
         this.open = open;
         this.cast = cast;
-        this.recuse = recuse;
+        this.runner = runner;
         this.showHands = showHands;
         this.count = count;
         this.close = close;
@@ -212,7 +215,7 @@ class DemoSession {
         UUID round = rounds.last(at.item()).orElseThrow().id();
         if (point.recused() != null) {
             now = now.plus(A_MOMENT);
-            acts.run(point.recused(), now, () -> recuse.execute(round, point.grounds()));
+            acts.run(point.recused(), now, () -> runner.run(Recuse.class, Target.of(round), new SentRecusal(point.grounds(), null, null)));
         }
         for (Cast vote : point.votes() == null ? List.<Cast>of() : point.votes()) {
             now = now.plus(A_MOMENT);

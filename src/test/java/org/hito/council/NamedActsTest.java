@@ -17,16 +17,13 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.hito.command.Commands;
 import org.hito.council.advisory.AdviceQuestion;
 import org.hito.council.advisory.AskAdvisers;
-import org.hito.council.round.AdjournRound;
-import org.hito.council.round.ClaimRecusal;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.round.CouncilScene.Before;
-import org.hito.council.round.Recuse;
-import org.hito.council.round.ReopenDecision;
 import org.hito.council.round.Round;
-import org.hito.council.round.RoundAct;
+import org.hito.council.round.RoundContext;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
 import org.hito.initiative.InitiativeStatus;
@@ -34,6 +31,7 @@ import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.engine.Processes;
 import org.junit.jupiter.api.AfterEach;
@@ -59,7 +57,7 @@ class NamedActsTest {
         CLAIMED(test -> {
             test.scene.run(
                     test.member(1),
-                    () -> test.claim.execute(test.last(), test.council.seats().get(2), "Su empresa se beneficia"));
+                    () -> test.councils.claim(test.last(), test.council.seats().get(2), "Su empresa se beneficia"));
             return test.round(test.council.item());
         }),
         VOTED(test -> {
@@ -67,7 +65,7 @@ class NamedActsTest {
             return test.round(test.council.item());
         }),
         RECUSED(test -> {
-            test.scene.run(test.council.chair(), () -> test.recuse.execute(test.last(), "Es mi empresa"));
+            test.scene.run(test.council.chair(), () -> test.councils.recuse(test.last(), "Es mi empresa"));
             return test.round(test.council.item());
         }),
         OVER(test -> {
@@ -75,7 +73,7 @@ class NamedActsTest {
             return test.round(test.council.item());
         }),
         HELD(test -> {
-            test.scene.run(test.council.chair(), () -> test.adjourn.execute(test.last(), "Falta un estudio", null));
+            test.scene.run(test.council.chair(), () -> test.councils.adjourn(test.last(), "Falta un estudio", null));
             return test.round(test.council.item());
         }),
         ON_AGENDA(test -> {
@@ -91,7 +89,7 @@ class NamedActsTest {
             UUID item = test.strategic();
             test.scene.run(
                     test.council.chair(),
-                    () -> test.reopen.execute(test.scene.last(item).id(), "Cambió la sede"));
+                    () -> test.councils.reopen(test.scene.last(item).id(), "Cambió la sede"));
             return test.round(item);
         }),
         ON_HOLD(test -> {
@@ -99,7 +97,7 @@ class NamedActsTest {
             return test.round(test.council.item());
         }),
         REVIEWED_BY_RECUSED(test -> {
-            test.scene.run(test.council.chair(), () -> test.recuse.execute(test.last(), "Es mi empresa"));
+            test.scene.run(test.council.chair(), () -> test.councils.recuse(test.last(), "Es mi empresa"));
             test.decide(test.council.item());
             return test.decision(test.council.item());
         }),
@@ -137,19 +135,10 @@ class NamedActsTest {
     SessionClient sessions;
 
     @Autowired
-    List<RoundAct> roundActs;
+    Commands commands;
 
     @Autowired
-    ClaimRecusal claim;
-
-    @Autowired
-    Recuse recuse;
-
-    @Autowired
-    AdjournRound adjourn;
-
-    @Autowired
-    ReopenDecision reopen;
+    CouncilCommands councils;
 
     @Autowired
     AskAdvisers askAdvisers;
@@ -287,7 +276,13 @@ class NamedActsTest {
         assertThat(acts.keySet())
                 .as("every act on a round is tried")
                 .containsExactlyInAnyOrderElementsOf(
-                        roundActs.stream().map(RoundAct::name).toList());
+                        Stream.concat(
+                                        Stream.of("claim", "rule"),
+                                        commands.all().stream()
+                                                .filter(it -> it.subjectType() == RoundContext.class)
+                                                .map(it -> it.route().may())
+                                                .filter(it -> !it.isEmpty()))
+                                .toList());
         return new Matter(path, acts);
     }
 

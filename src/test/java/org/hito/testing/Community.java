@@ -10,11 +10,8 @@ import java.util.function.Supplier;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
-import org.hito.council.body.AddBody;
-import org.hito.council.body.AddSeat;
 import org.hito.council.body.BodyKind;
 import org.hito.council.body.FirmPost;
-import org.hito.council.body.GiveSeat;
 import org.hito.council.body.Position;
 import org.hito.council.body.Sector;
 import org.hito.council.round.CastBallot.Said;
@@ -40,32 +37,19 @@ public class Community {
     private final JdbcClient jdbc;
     private final CurrentActor currentActor;
     private final TransactionTemplate transaction;
-    private final AddBody addBody;
-    private final AddSeat addSeat;
-    private final GiveSeat giveSeat;
     private final ActorRegister register;
     private final Trail trail;
     private final Clock clock;
+    private final CouncilCommands councils;
 
-    Community(
-            JdbcClient jdbc,
-            CurrentActor currentActor,
-            TransactionTemplate transaction,
-            AddBody addBody,
-            AddSeat addSeat,
-            GiveSeat giveSeat,
-            ActorRegister register,
-            Trail trail,
-            Clock clock) {
+    Community(JdbcClient jdbc, CurrentActor currentActor, TransactionTemplate transaction, ActorRegister register, Trail trail, Clock clock, CouncilCommands councils) {
         this.jdbc = jdbc;
         this.currentActor = currentActor;
         this.transaction = transaction;
-        this.addBody = addBody;
-        this.addSeat = addSeat;
-        this.giveSeat = giveSeat;
         this.register = register;
         this.trail = trail;
         this.clock = clock;
+        this.councils = councils;
     }
 
     /** @param members the first one chairs */
@@ -91,17 +75,17 @@ public class Community {
 
     private Council council(BodyKind kind, String name, int members, CouncilRule rule, @Nullable UUID initiative) {
         UUID admin = person("admin", "ADMINISTRATOR");
-        UUID body = as(admin, () -> addBody.execute(kind, name, rule, initiative, false));
+        UUID body = as(admin, () -> councils.addBody(kind, name, rule, initiative));
         List<UUID> people = new ArrayList<>();
         List<UUID> seats = new ArrayList<>();
         for (int i = 0; i < members; i++) {
             Position position = i == 0 ? Position.CHAIR : Position.MEMBER;
             String institution = (kind == BodyKind.ADVISORY_COUNCIL ? "Empresa asesora " : "Entidad ") + (i + 1);
             UUID holder = person("member" + i, null);
-            UUID seat = as(admin, () -> addSeat.execute(body, position, institution, Sector.PUBLIC));
+            UUID seat = as(admin, () -> councils.addSeat(body, position, institution, Sector.PUBLIC));
             run(
                     admin,
-                    () -> giveSeat.execute(
+                    () -> councils.giveSeat(
                             seat, holder, LONG_AGO, kind == BodyKind.ADVISORY_COUNCIL ? FirmPost.MANAGER : null));
             people.add(holder);
             seats.add(seat);

@@ -55,6 +55,7 @@ import org.springframework.test.context.TestExecutionListeners;
 @Import({
     As.class,
     Community.class,
+    CouncilCommands.class,
     CouncilScene.class,
     CreationScene.class,
     ExecutorTurn.class,

@@ -4,19 +4,36 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.SentGrounds;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.Ids;
 import org.hito.platform.Permission;
 import org.hito.workflow.engine.Processes;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Takes no more opinions: the process when all have answered or the date has passed, the director before that. */
-@Component
-public class CloseConsultation {
+/**
+ * Ends a consultation and names the advisers who did not answer. The process does so when all have answered or the deadline has
+ * passed, and the director may do it earlier.
+ */
+@CommandRoute(
+        name = "close-consultation",
+        summary = "Close a consultation before all advisers have answered",
+        page = "/opinions/{id}/close",
+        operation = "opinion_close",
+        optionalBody = true,
+        may = "close",
+        notice = "council.opinion.close.done")
+public class CloseConsultation implements InputCommand<OpinionContext, SentGrounds, None>, SubjectLoader<OpinionContext> {
 
     static final String PROCESS = "advisory-opinion";
 
@@ -28,14 +45,7 @@ public class CloseConsultation {
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    CloseConsultation(
-            OpinionTable table,
-            OpinionTrail trail,
-            Consultations consultations,
-            InitiativeAccess access,
-            Processes processes,
-            CurrentActor currentActor,
-            Clock clock) {
+    CloseConsultation(OpinionTable table, OpinionTrail trail, Consultations consultations, InitiativeAccess access, Processes processes, CurrentActor currentActor, Clock clock) {
         this.table = table;
         this.trail = trail;
         this.consultations = consultations;
@@ -45,22 +55,51 @@ public class CloseConsultation {
         this.clock = clock;
     }
 
-    public Permission permission(OpinionRequest request, OpinionStanding reader) {
-        return reader.whileOpen(
-                request,
-                Permission.granted()
-                        .unless(
-                                !reader.directed().contains(request.initiative()),
-                                () -> access.notYourPart(request.initiative(), TeamRole.DIRECTOR)));
+    @Override
+    public OpinionContext find(Target target) {
+        return context(visible(target));
     }
 
-    /** Goes on without those who have not answered, who are named. */
-    @Transactional
-    public void byDirector(UUID id, String grounds) {
-        OpinionRequest request = table.lock(id);
-        permission(request, consultations.standing(List.of(request))).require();
+    @Override
+    public OpinionContext lock(Target target) {
+        return context(table.lock(visible(target).id()));
+    }
+
+    private OpinionRequest visible(Target target) {
+        return consultations.visible(Ids.of(target.text("id")));
+    }
+
+    private OpinionContext context(OpinionRequest request) {
+        return new OpinionContext(request, consultations.standing(List.of(request)));
+    }
+
+    @Override
+    public String page(OpinionContext context) {
+        return "/opinions/" + context.request().id();
+    }
+
+    @Override
+    public Permission permission(OpinionContext context) {
+        UUID initiative = context.request().initiative();
+        return Permission.granted()
+                .unless(
+                        !context.reader().directed().contains(initiative),
+                        () -> access.notYourPart(initiative, TeamRole.DIRECTOR));
+    }
+
+    @Override
+    public Permission precondition(OpinionContext context) {
+        return context.reader().whileOpen(context.request(), Permission.granted());
+    }
+
+    @Override
+    public None execute(OpinionContext context, SentGrounds input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        OpinionRequest request = context.request();
         end(request, ConsultationEnd.DIRECTOR, currentActor.person(), grounds);
-        processes.tell("council.consultation-closed", PROCESS, id.toString(), Map.of());
+        processes.tell("council.consultation-closed", PROCESS, request.id().toString(), Map.of());
+        return None.NONE;
     }
 
     /** Closes what is still open. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.command.Commands;
 import org.hito.council.body.Bodies;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.CloseRound;
@@ -32,28 +33,20 @@ class VotesWithoutQuorum implements AwaitedActs {
     private final Bodies bodies;
     private final RoundList rounds;
     private final VotesLeft left;
-    private final CloseRound close;
     private final RoundStandings standings;
     private final ItemTitles titles;
     private final CurrentActor actor;
+    private final Commands commands;
 
-    VotesWithoutQuorum(
-            JdbcClient jdbc,
-            Bodies bodies,
-            RoundList rounds,
-            VotesLeft left,
-            CloseRound close,
-            RoundStandings standings,
-            ItemTitles titles,
-            CurrentActor actor) {
+    VotesWithoutQuorum(JdbcClient jdbc, Bodies bodies, RoundList rounds, VotesLeft left, RoundStandings standings, ItemTitles titles, CurrentActor actor, Commands commands) {
         this.jdbc = jdbc;
         this.bodies = bodies;
         this.rounds = rounds;
         this.left = left;
-        this.close = close;
         this.standings = standings;
         this.titles = titles;
         this.actor = actor;
+        this.commands = commands;
     }
 
     @Override
@@ -76,6 +69,6 @@ class VotesWithoutQuorum implements AwaitedActs {
     }
 
     private boolean mayClose(Round round) {
-        return close.permission(round, standings.of(round)).isGranted();
+        return commands.permits(CloseRound.class, standings.context(round));
     }
 }

@@ -2,19 +2,39 @@ package org.hito.council.body;
 
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.Redirect;
+import org.hito.command.Target;
 import org.hito.council.rule.CouncilRule;
+import org.hito.council.rule.RulePack;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.SimpleTypeConverter;
 import org.springframework.dao.DuplicateKeyException;
-import org.springframework.stereotype.Component;
+import org.springframework.http.HttpStatus;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.server.ResponseStatusException;
 
-/** Adds a body, without seats. */
-@Component
-public class AddBody {
+/** Adds a body without seats. */
+@CommandRoute(
+        name = "add-body",
+        summary = "Add a body without seats",
+        page = "/bodies",
+        operation = "body_add",
+        status = HttpStatus.CREATED,
+        notice = "council.body.added",
+        back = "/bodies",
+        errors = CommandRoute.Errors.ALL)
+public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
 
     private final Administration administration;
     private final BodyTable table;
@@ -25,15 +45,7 @@ public class AddBody {
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    AddBody(
-            Administration administration,
-            BodyTable table,
-            RuleVersions versions,
-            BodyOfInitiative ofInitiative,
-            CommunityCalendar calendar,
-            BodyTrail trail,
-            CurrentActor currentActor,
-            Clock clock) {
+    AddBody(Administration administration, BodyTable table, RuleVersions versions, BodyOfInitiative ofInitiative, CommunityCalendar calendar, BodyTrail trail, CurrentActor currentActor, Clock clock) {
         this.administration = administration;
         this.table = table;
         this.versions = versions;
@@ -44,21 +56,54 @@ public class AddBody {
         this.clock = clock;
     }
 
-    /** A body of the community. */
-    @Transactional
-    public UUID execute(BodyKind kind, String name, CouncilRule rule, boolean demo) {
-        return execute(kind, name, rule, null, demo);
+    /** @param initiative the one that it belongs to, needed for an advisory council; without it, a body of the community */
+    public record NewBody(
+            @Nullable BodyKind kind, @Nullable String name, @Nullable CouncilRule settings, @Nullable UUID initiative) {}
+
+    @Override
+    public Permission permission(None subject) {
+        return administration.permission();
     }
 
-    /** @param initiative the one that it belongs to, which an advisory council always has, or null for a body of the community */
-    @Transactional
-    public UUID execute(BodyKind kind, String name, CouncilRule rule, @Nullable UUID initiative, boolean demo) {
-        administration.mustBeMine();
-        return add(kind, name, rule, initiative, demo);
+    @Override
+    public Body execute(None subject, NewBody input, InputCheck check) {
+        return add(
+                RequiredFields.value(input.kind(), "kind"),
+                RequiredFields.text(input.name(), "name"),
+                Objects.requireNonNullElse(input.settings(), CouncilRule.SIMPLE),
+                input.initiative(),
+                false);
     }
 
-    /** Who may is asked by the caller. */
-    UUID add(BodyKind kind, String name, CouncilRule rule, @Nullable UUID initiative, boolean demo) {
+    /** The page names a rule pack instead of sending the settings. */
+    @Override
+    public NewBody fromPage(Target target) {
+        SimpleTypeConverter converter = new SimpleTypeConverter();
+        BodyKind kind = converter.convertIfNecessary(target.parameter("kind"), BodyKind.class);
+        String name = target.parameter("name");
+        String pack = target.parameter("pack");
+        Optional<CouncilRule> rule =
+                pack == null ? Optional.of(CouncilRule.SIMPLE) : RulePack.find(pack).map(RulePack::rule);
+        if (kind == null || name == null || rule.isEmpty()) {
+            throw new ResponseStatusException(HttpStatus.BAD_REQUEST);
+        }
+        return new NewBody(kind, name, rule.get(), converter.convertIfNecessary(target.parameter("initiative"), UUID.class));
+    }
+
+    @Override
+    public Redirect redirect(None subject, Body added, Redirect standard) {
+        return standard.to("/bodies/" + added.id());
+    }
+
+    /** Adds a body that is marked as part of the demonstration. */
+    @Transactional
+    public Body addToDemonstration(BodyKind kind, String name, CouncilRule rule, @Nullable UUID initiative) {
+        permission(None.NONE).require();
+        return add(kind, name, rule, initiative, true);
+    }
+
+    /** The caller checks the permission. */
+    Body add(BodyKind kind, String name, CouncilRule rule, @Nullable UUID initiative, boolean demo) {
         kind.mustAccept(rule);
         kind.mustBelong(initiative);
         if (initiative != null) {
@@ -76,6 +121,6 @@ public class AddBody {
         if (initiative != null) {
             ofInitiative.hand(initiative, body);
         }
-        return body.id();
+        return body;
     }
 }

@@ -2,14 +2,25 @@ package org.hito.council.body;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 
-/** Adds a vacant seat at the end of a body; there is one chair, and in an advisory council one seat per firm of its cluster (Q31). */
-@Component
-public class AddSeat {
+/** Adds a vacant seat at the end of a body. A body has one chair, and an advisory council has one seat per firm. */
+@CommandRoute(
+        name = "add-seat",
+        summary = "Add a vacant seat to a body",
+        page = "/bodies/{id}/seats",
+        operation = "body_add_1",
+        status = HttpStatus.CREATED,
+        notice = "council.seat.added",
+        errors = CommandRoute.Errors.ALL)
+public class AddSeat implements InputCommand<Body, AddSeat.NewSeat, Body> {
 
     /** An advisory council is nine people of nine firms (Q31). */
     private static final int ADVISERS = 9;
@@ -20,12 +31,7 @@ public class AddSeat {
     private final BodyTrail trail;
     private final CommunityCalendar calendar;
 
-    AddSeat(
-            Administration administration,
-            BodyTable table,
-            AdviserFirms firms,
-            BodyTrail trail,
-            CommunityCalendar calendar) {
+    AddSeat(Administration administration, BodyTable table, AdviserFirms firms, BodyTrail trail, CommunityCalendar calendar) {
         this.administration = administration;
         this.table = table;
         this.firms = firms;
@@ -38,16 +44,30 @@ public class AddSeat {
         return kind == BodyKind.ADVISORY_COUNCIL && seats >= ADVISERS;
     }
 
-    @Transactional
-    public UUID execute(UUID bodyId, Position position, String institution, Sector sector) {
-        administration.mustBeMine();
-        return add(bodyId, position, institution, sector);
+    public record NewSeat(@Nullable Position position, @Nullable String institution, @Nullable Sector sector) {}
+
+    @Override
+    public Permission permission(Body body) {
+        return administration.permission();
     }
 
-    /** Who may is asked by the caller. */
+    @Override
+    public Body execute(Body body, NewSeat input, InputCheck check) {
+        addTo(
+                body,
+                RequiredFields.value(input.position(), "position"),
+                RequiredFields.text(input.institution(), "institution"),
+                RequiredFields.value(input.sector(), "sector"));
+        return body;
+    }
+
+    /** The caller checks the permission. */
     UUID add(UUID bodyId, Position position, String institution, Sector sector) {
-        Body body = table.lock(bodyId, calendar.today());
-        List<Seat> seats = table.seats(bodyId, calendar.today());
+        return addTo(table.lock(bodyId, calendar.today()), position, institution, sector);
+    }
+
+    private UUID addTo(Body body, Position position, String institution, Sector sector) {
+        List<Seat> seats = table.seats(body.id(), calendar.today());
         if (position == Position.CHAIR && seats.stream().anyMatch(seat -> seat.position() == Position.CHAIR)) {
             throw new StateMoved("problem.chair-exists");
         }
@@ -56,7 +76,7 @@ public class AddSeat {
         }
         UUID firm = body.kind() == BodyKind.ADVISORY_COUNCIL ? firms.mustTake(body, institution, seats) : null;
         int ordinal = seats.stream().mapToInt(Seat::ordinal).max().orElse(0) + 1;
-        Seat seat = Seat.vacant(bodyId, ordinal, position, institution.strip(), sector, firm);
+        Seat seat = Seat.vacant(body.id(), ordinal, position, institution.strip(), sector, firm);
         table.add(seat);
         trail.added(seat);
         return seat.id();

@@ -3,9 +3,10 @@ package org.hito.council.body;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.springframework.stereotype.Component;
 
-/** Bodies and seats are the administrator's to keep; votes and decisions never are. */
+/** The administrator maintains bodies and seats, but never votes or decisions. */
 @Component
 class Administration {
 
@@ -15,9 +16,13 @@ class Administration {
         this.people = people;
     }
 
-    void mustBeMine() {
-        if (!people.current().has(Role.ADMINISTRATOR)) {
-            throw new NotAllowed("problem.not-the-administrator");
-        }
+    Permission permission() {
+        return Permission.granted()
+                .unless(!people.current().has(Role.ADMINISTRATOR), () -> new NotAllowed("problem.not-the-administrator"));
+    }
+
+    /** For changes that the seat's holder may make too. */
+    Permission orHolderOf(Seat seat) {
+        return seat.heldBy(people.current().id()) ? Permission.granted() : permission();
     }
 }

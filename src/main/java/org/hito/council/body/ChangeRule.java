@@ -3,17 +3,29 @@ package org.hito.council.body;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Objects;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
 import org.hito.council.rule.CouncilRule;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.hito.platform.Permission;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 
-/** Gives a body another rule from a day on; rounds that are open keep the one they froze. */
-@Component
-public class ChangeRule {
+/** Gives a body another rule from a date on. Open rounds keep the rule with which they opened. */
+@CommandRoute(
+        name = "change-rule",
+        summary = "Give a body another rule from a date on",
+        page = "/bodies/{id}/rule",
+        api = "POST /api/bodies/{id}/rules",
+        operation = "rule_addRule",
+        status = HttpStatus.CREATED,
+        customPage = true)
+public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVersion> {
 
     private final Administration administration;
     private final BodyTable table;
@@ -40,19 +52,22 @@ public class ChangeRule {
         this.clock = clock;
     }
 
-    /** From today on. */
-    @Transactional
-    public RuleVersion execute(UUID id, CouncilRule rule) {
-        return execute(id, rule, calendar.today());
+    /** @param from first day on which rounds open by it, today if left out */
+    public record NewRule(@Nullable CouncilRule settings, @Nullable LocalDate from) {}
+
+    @Override
+    public Permission permission(Body body) {
+        return administration.permission();
     }
 
-    /** @return the newest version, which is the one before if it says the same from the same day or earlier */
-    @Transactional
-    public RuleVersion execute(UUID id, CouncilRule rule, LocalDate from) {
-        administration.mustBeMine();
+    /** Returns the newest version. No version is added if the newest one has the same rule and begins no later. */
+    @Override
+    public RuleVersion execute(Body body, NewRule input, InputCheck check) {
+        CouncilRule rule = RequiredFields.value(input.settings(), "settings");
+        UUID id = body.id();
         Instant now = clock.instant();
         LocalDate today = calendar.dayOf(now);
-        Body body = table.lock(id, today);
+        LocalDate from = Objects.requireNonNullElse(input.from(), today);
         if (calendar.past(from)) {
             throw BadInput.byRule("problem.rule-from-is-past");
         }

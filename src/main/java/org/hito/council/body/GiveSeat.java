@@ -1,45 +1,65 @@
 package org.hito.council.body;
 
 import java.time.LocalDate;
+import java.util.Objects;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
 import org.hito.platform.BadInput;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.format.annotation.DateTimeFormat;
 
 /**
- * Seats a person from a day on; whoever sat there before leaves the day before. One person holds one seat of a body, and
- * administrators and auditors hold none; an adviser is of a firm of the cluster for which nobody else sits.
+ * Gives a seat to a person from a date on; the previous tenure ends the day before. A person holds at most one seat in a body, and
+ * administrators and auditors hold none. An adviser needs a post in a firm of the cluster that has no other adviser.
  */
-@Component
-public class GiveSeat {
+@CommandRoute(
+        name = "give-seat",
+        summary = "Give a seat to a person",
+        page = "/bodies/{id}/seats/{seat}/holder",
+        api = "PUT /api/bodies/{id}/seats/{seat}/holder",
+        operation = "body_give",
+        notice = "council.seat.given",
+        errors = CommandRoute.Errors.ALL)
+public class GiveSeat implements InputCommand<SeatContext, GiveSeat.Holder, Body> {
 
     private final Seating seating;
     private final AdviserFirms firms;
     private final BodyTable table;
     private final BodyTrail trail;
+    private final Administration administration;
 
-    GiveSeat(Seating seating, AdviserFirms firms, BodyTable table, BodyTrail trail) {
+    GiveSeat(Seating seating, AdviserFirms firms, BodyTable table, BodyTrail trail, Administration administration) {
         this.seating = seating;
         this.firms = firms;
         this.table = table;
         this.trail = trail;
+        this.administration = administration;
     }
 
-    @Transactional
-    public void execute(UUID seatId, UUID holder, LocalDate since) {
-        execute(seatId, holder, since, null);
+    /**
+     * @param since first day of the tenure, today if left out
+     * @param post what the holder is in the firm, needed in an advisory council
+     */
+    public record Holder(@Nullable String person, @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate since, @Nullable FirmPost post) {}
+
+    @Override
+    public Permission permission(SeatContext context) {
+        return administration.permission();
     }
 
-    /** @param post what the holder is in the firm; an advisory council takes nobody without one (Q31) */
-    @Transactional
-    public void execute(UUID seatId, UUID holder, LocalDate since, @Nullable FirmPost post) {
-        give(seating.lock(seatId), holder, since, post);
+    @Override
+    public Body execute(SeatContext context, Holder input, InputCheck check) {
+        LocalDate since = Objects.requireNonNullElse(input.since(), context.today());
+        give(context, seating.person(input.person()), since, input.post());
+        return context.body();
     }
 
-    /** Who may is asked by the caller. */
-    void give(Seating.Locked locked, UUID holder, LocalDate since, @Nullable FirmPost post) {
+    /** The caller checks the permission. */
+    void give(SeatContext locked, UUID holder, LocalDate since, @Nullable FirmPost post) {
         UUID seatId = locked.seat().id();
         if (locked.body().kind() == BodyKind.ADVISORY_COUNCIL) {
             if (post == null) {

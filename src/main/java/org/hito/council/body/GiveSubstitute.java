@@ -1,63 +1,74 @@
 package org.hito.council.body;
 
 import java.time.LocalDate;
+import java.util.Objects;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
 import org.hito.platform.BadInput;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.format.annotation.DateTimeFormat;
 
-/**
- * Names who may stand in for the holder of a seat, from a day and perhaps to a day, where the rule of the body allows it. The holder
- * does so, or the administrator.
- */
-@Component
-public class GiveSubstitute {
+/** The holder of a seat or the administrator names a substitute for a period, if the body's rule allows substitutes. */
+@CommandRoute(
+        name = "give-substitute",
+        summary = "Name the substitute of a seat's holder",
+        page = "/bodies/{id}/seats/{seat}/substitute",
+        api = "PUT /api/bodies/{id}/seats/{seat}/substitute",
+        operation = "body_substitute",
+        notice = "council.substitute.given",
+        errors = CommandRoute.Errors.ALL)
+public class GiveSubstitute implements InputCommand<SeatContext, GiveSubstitute.Substitute, Body> {
 
     private final Seating seating;
     private final BodyTable table;
     private final BodyTrail trail;
+    private final EndSubstitute previous;
+    private final Administration administration;
 
-    GiveSubstitute(Seating seating, BodyTable table, BodyTrail trail) {
+    GiveSubstitute(Seating seating, BodyTable table, BodyTrail trail, EndSubstitute previous, Administration administration) {
         this.seating = seating;
         this.table = table;
         this.trail = trail;
+        this.previous = previous;
+        this.administration = administration;
     }
 
-    @Transactional
-    public void execute(UUID seatId, UUID person, LocalDate since, @Nullable LocalDate until) {
-        Seating.Locked locked = seating.lockOwn(seatId);
-        Body body = locked.body();
-        if (!body.rule().substitutes()) {
-            throw new StateMoved(
-                    body.kind() == BodyKind.ADVISORY_COUNCIL ? "problem.advisers-in-person" : "problem.no-substitutes");
-        }
-        seating.mustBeEligible(person, since, locked.today());
+    /** @param until last day, open if left out */
+    public record Substitute(@Nullable String person, @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate since, @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate until) {}
+
+    @Override
+    public Permission permission(SeatContext context) {
+        return administration.orHolderOf(context.seat());
+    }
+
+    @Override
+    public Permission precondition(SeatContext context) {
+        Body body = context.body();
+        String problem =
+                body.kind() == BodyKind.ADVISORY_COUNCIL ? "problem.advisers-in-person" : "problem.no-substitutes";
+        return Permission.granted().unless(!body.rule().substitutes(), () -> new StateMoved(problem));
+    }
+
+    @Override
+    public Body execute(SeatContext context, Substitute input, InputCheck check) {
+        UUID person = seating.person(input.person());
+        check.validate();
+        LocalDate since = Objects.requireNonNullElse(input.since(), context.today());
+        LocalDate until = input.until();
+        seating.mustBeEligible(person, since, context.today());
         if (until != null && until.isBefore(since)) {
             throw new BadInput("problem.until-before-since");
         }
-        Seat seat = locked.seat();
-        seating.mustHaveNoSeat(person, locked, seat.heldBy(person));
-        end(seat, since.minusDays(1));
+        Seat seat = context.seat();
+        seating.mustHaveNoSeat(person, context, seat.heldBy(person));
+        previous.end(seat, since.minusDays(1));
         Seat.Substitute substitute = new Seat.Substitute(person, since, until);
-        table.substitute(seatId, substitute);
+        table.substitute(seat.id(), substitute);
         trail.substituteGiven(seat, substitute);
-    }
-
-    /** From today on nobody stands in for the seat. */
-    @Transactional
-    public void end(UUID seatId) {
-        Seating.Locked locked = seating.lockOwn(seatId);
-        Seat seat = locked.seat();
-        LocalDate today = locked.today();
-        if (seat.substitute() == null) {
-            throw new StateMoved("problem.no-substitute");
-        }
-        end(seat, today.minusDays(1));
-    }
-
-    private void end(Seat seat, LocalDate lastDay) {
-        table.endSubstitute(seat.id(), lastDay).forEach(it -> trail.substituteTaken(seat, it, lastDay));
+        return context.body();
     }
 }

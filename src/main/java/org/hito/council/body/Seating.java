@@ -1,55 +1,84 @@
 package org.hito.council.body;
 
 import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
+import org.hito.platform.PlainName;
 import org.hito.platform.StateMoved;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What every change of who sits in a body begins with: somebody who may acts, the body is locked, the person may sit. */
+/** Loads the seat that a command changes, and checks who may sit in a body. */
 @Component
-class Seating {
+class Seating implements SubjectLoader<SeatContext> {
 
-    private final Administration administration;
     private final BodyTable table;
     private final People people;
     private final CommunityCalendar calendar;
 
-    Seating(Administration administration, BodyTable table, People people, CommunityCalendar calendar) {
-        this.administration = administration;
+    Seating(BodyTable table, People people, CommunityCalendar calendar) {
         this.table = table;
         this.people = people;
         this.calendar = calendar;
     }
 
-    /** A seat as it is held today, in a body whose row is locked. */
-    record Locked(Seat seat, Body body, LocalDate today) {}
-
-    Locked lock(UUID seatId) {
-        administration.mustBeMine();
-        return locked(seatId);
+    @Override
+    public SeatContext find(Target target) {
+        return in(table.get(Ids.of(target.text("id")), calendar.today()), target);
     }
 
-    /** For what the holder of the seat settles too. */
-    Locked lockOwn(UUID seatId) {
+    /** Locks the body, so that all changes to its seats wait for each other. */
+    @Override
+    public SeatContext lock(Target target) {
+        return in(table.lock(Ids.of(target.text("id")), calendar.today()), target);
+    }
+
+    @Override
+    public String page(SeatContext context) {
+        return "/bodies/" + context.body().id();
+    }
+
+    private SeatContext in(Body body, Target target) {
         LocalDate today = calendar.today();
-        UUID me = people.current().id();
-        if (table.seat(seatId, today).filter(it -> it.heldBy(me)).isEmpty()) {
-            administration.mustBeMine();
-        }
-        return locked(seatId);
+        Seat seat = table.seat(Ids.of(target.text("seat")), today)
+                .filter(it -> it.body().equals(body.id()))
+                .orElseThrow(() -> new NotFound("problem.seat-not-found"));
+        return new SeatContext(seat, body, today);
     }
 
-    /** Who may is asked by the caller. */
-    Locked locked(UUID seatId) {
+    /** Locks the body of a seat that is known only by its id. */
+    SeatContext locked(UUID seatId) {
         LocalDate today = calendar.today();
         Seat seat = table.seat(seatId, today).orElseThrow(() -> new NotFound("problem.seat-not-found"));
-        return new Locked(seat, table.lock(seat.body(), today), today);
+        return new SeatContext(seat, table.lock(seat.body(), today), today);
+    }
+
+    /** Finds a person by user name, by id, or by a display name that only one person has. */
+    UUID person(@Nullable String sent) {
+        String typed = RequiredFields.text(sent, "person");
+        return people.findByUsername(typed)
+                .or(() -> named(typed))
+                .orElseThrow(() -> new BadInput("problem.person-unknown"))
+                .id();
+    }
+
+    private Optional<PersonView> named(String typed) {
+        String name = PlainName.of(typed);
+        List<PersonView> all = people.enabled().stream()
+                .filter(it -> PlainName.of(it.displayName()).equals(name)
+                        || it.id().toString().equals(typed))
+                .toList();
+        return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
     }
 
     /** Administrators and auditors sit in no body, and nobody from a day that has not come. */
@@ -67,7 +96,7 @@ class Seating {
     }
 
     /** @param alreadyHere does the person have the other place of this very seat? */
-    void mustHaveNoSeat(UUID person, Locked locked, boolean alreadyHere) {
+    void mustHaveNoSeat(UUID person, SeatContext locked, boolean alreadyHere) {
         boolean elsewhere = table.seats(locked.body().id(), locked.today()).stream()
                 .filter(other -> !other.id().equals(locked.seat().id()))
                 .anyMatch(other -> other.heldBy(person) || other.standsIn(person));

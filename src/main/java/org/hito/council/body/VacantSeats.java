@@ -2,9 +2,11 @@ package org.hito.council.body;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.identity.SeatsToFill;
-import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
 
 /** Seats that can be given with an invitation; an advisory council asks first what its members are in their firms. */
 @Component
@@ -12,14 +14,14 @@ class VacantSeats implements SeatsToFill {
 
     private final Bodies bodies;
     private final GiveSeat give;
-    private final VacateSeat vacate;
-    private final CommunityCalendar calendar;
+    private final Seating seating;
+    private final Commands commands;
 
-    VacantSeats(Bodies bodies, GiveSeat give, VacateSeat vacate, CommunityCalendar calendar) {
+    VacantSeats(Bodies bodies, GiveSeat give, Seating seating, Commands commands) {
         this.bodies = bodies;
         this.give = give;
-        this.vacate = vacate;
-        this.calendar = calendar;
+        this.seating = seating;
+        this.commands = commands;
     }
 
     @Override
@@ -34,14 +36,17 @@ class VacantSeats implements SeatsToFill {
     }
 
     @Override
+    @Transactional
     public void give(UUID seat, UUID person) {
         if (vacant().stream().anyMatch(it -> it.id().equals(seat))) {
-            give.execute(seat, person, calendar.today());
+            SeatContext context = seating.locked(seat);
+            give.permission(context).require();
+            give.give(context, person, context.today(), null);
         }
     }
 
     @Override
     public void vacate(UUID person) {
-        bodies.seatsOf(person).forEach(it -> vacate.execute(it.seat()));
+        bodies.seatsOf(person).forEach(it -> commands.run(VacateSeat.class, Target.of(it.body()).with("seat", it.seat())));
     }
 }

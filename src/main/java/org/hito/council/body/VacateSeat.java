@@ -1,33 +1,47 @@
 package org.hito.council.body;
 
 import java.time.LocalDate;
-import java.util.UUID;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
-/** Ends the tenure of whoever holds a seat: from today on it is vacant. Rounds that are open keep their frozen roll. */
-@Component
-public class VacateSeat {
+/** Ends the tenure of a seat's holder, so that the seat is vacant from today. Open rounds keep their list of voters. */
+@CommandRoute(
+        name = "vacate-seat",
+        summary = "End the tenure of a seat's holder",
+        page = "/bodies/{id}/seats/{seat}/vacate",
+        api = "DELETE /api/bodies/{id}/seats/{seat}/holder",
+        operation = "body_vacate",
+        notice = "council.seat.vacated",
+        errors = CommandRoute.Errors.ALL)
+public class VacateSeat implements ButtonCommand<SeatContext, Body> {
 
-    private final Seating seating;
     private final BodyTable table;
     private final BodyTrail trail;
+    private final Administration administration;
 
-    VacateSeat(Seating seating, BodyTable table, BodyTrail trail) {
-        this.seating = seating;
+    VacateSeat(BodyTable table, BodyTrail trail, Administration administration) {
         this.table = table;
         this.trail = trail;
+        this.administration = administration;
     }
 
-    @Transactional
-    public void execute(UUID seatId) {
-        Seating.Locked locked = seating.lock(seatId);
-        Seat seat = locked.seat();
-        if (seat.holder() == null) {
-            throw StateMoved.slip("problem.seat-vacant");
-        }
-        LocalDate lastDay = locked.today().minusDays(1);
-        table.end(seatId, lastDay).forEach(it -> trail.taken(seat, it, lastDay));
+    @Override
+    public Permission permission(SeatContext context) {
+        return administration.permission();
+    }
+
+    @Override
+    public Permission precondition(SeatContext context) {
+        return Permission.granted().unless(context.seat().holder() == null, () -> StateMoved.slip("problem.seat-vacant"));
+    }
+
+    @Override
+    public Body execute(SeatContext context) {
+        Seat seat = context.seat();
+        LocalDate lastDay = context.today().minusDays(1);
+        table.end(seat.id(), lastDay).forEach(it -> trail.taken(seat, it, lastDay));
+        return context.body();
     }
 }

@@ -3,6 +3,11 @@ package org.hito.council.condition;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.SentAct;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
@@ -15,20 +20,25 @@ import org.hito.platform.web.Moments;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.annotation.Order;
 import org.springframework.dao.DuplicateKeyException;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Asks the body to waive one of its conditions or to give it more time: an item of its own, in writing at once, or at a session
- * that takes it on its agenda. It is submitted by whoever has to meet the condition, who does not vote on it.
+ * Asks the body to waive one of its conditions or, if the input has a date, to extend it. The request is a new item, which is voted
+ * on in writing or at a session. The condition's owner counts as its submitter and so does not vote on it.
  */
-@Component
-public class AskBody {
+@Order(3)
+@CommandRoute(
+        name = "ask-body-about-condition",
+        summary = "Ask the body to waive a condition or, with until, to extend it",
+        page = "/conditions/{id}/ask",
+        operation = "condition_ask",
+        optionalBody = true,
+        may = "ask",
+        notice = "council.condition.asked")
+public class AskBody implements InputCommand<ConditionContext, SentAct, None> {
 
-    private final ConditionTable table;
     private final ConditionMotions motions;
-    private final ConditionAccess access;
     private final ConditionTrail trail;
     private final OpenItem openItem;
     private final AgendaItems items;
@@ -37,20 +47,8 @@ public class AskBody {
     private final Moments moments;
     private final MessageSource texts;
 
-    AskBody(
-            ConditionTable table,
-            ConditionMotions motions,
-            ConditionAccess access,
-            ConditionTrail trail,
-            OpenItem openItem,
-            AgendaItems items,
-            RoundList rounds,
-            ConditionDates dates,
-            Moments moments,
-            MessageSource texts) {
-        this.table = table;
+    AskBody(ConditionMotions motions, ConditionTrail trail, OpenItem openItem, AgendaItems items, RoundList rounds, ConditionDates dates, Moments moments, MessageSource texts) {
         this.motions = motions;
-        this.access = access;
         this.trail = trail;
         this.openItem = openItem;
         this.items = items;
@@ -60,32 +58,37 @@ public class AskBody {
         this.texts = texts;
     }
 
-    public Permission permission(FollowedCondition condition, Standing standing) {
-        return standing.asParty(condition)
+    @Override
+    public Permission permission(ConditionContext context) {
+        return context.standing().asParty(context.condition());
+    }
+
+    @Override
+    public Permission precondition(ConditionContext context) {
+        FollowedCondition condition = context.condition();
+        return context.standing()
+                .whilePending(condition)
                 .unless(condition.motion() != null, () -> StateMoved.slip("problem.condition-before-body"));
     }
 
-    /**
-     * @param until the day that is asked for, or null to waive the condition
-     * @return the item
-     */
-    @Transactional
-    public UUID execute(UUID id, @Nullable LocalDate until, String grounds) {
-        FollowedCondition condition = table.lock(id);
-        permission(condition, access.standing(List.of(condition)))
-                .unless(
-                        until != null && !dates.moreTime(condition, until),
-                        () -> StateMoved.slip("problem.not-an-extension"))
-                .require();
+    @Override
+    public None execute(ConditionContext context, SentAct input, InputCheck check) {
+        LocalDate until = check.optionalDay("until", input.until());
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        FollowedCondition condition = context.condition();
+        if (until != null && !dates.moreTime(condition, until)) {
+            throw StateMoved.slip("problem.not-an-extension");
+        }
         UUID item = openItem.execute(question(condition, until, grounds));
         try {
-            motions.add(item, id, until, grounds);
+            motions.add(item, condition.id(), until, grounds);
         } catch (DuplicateKeyException already) {
             throw StateMoved.slip("problem.condition-before-body");
         }
         trail.asked(condition, item, until, grounds);
         items.toWrittenVote(List.of(item));
-        return item;
+        return None.NONE;
     }
 
     private Question question(FollowedCondition condition, @Nullable LocalDate until, String grounds) {

@@ -6,9 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.council.item.ReaderScope;
 import org.hito.identity.People;
 import org.hito.platform.Cursor;
+import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.past.Past;
@@ -18,7 +21,7 @@ import org.springframework.stereotype.Component;
 
 /** Conditions that the acting person sees, the one that is due first before the others. */
 @Component
-public class ConditionList {
+public class ConditionList implements SubjectLoader<ConditionContext> {
 
     private static final String VISIBLE = " WHERE " + ReaderScope.over("c.round", "OR c.owner = :person");
 
@@ -108,11 +111,33 @@ public class ConditionList {
 
     /** The condition, if the acting person sees it. */
     public FollowedCondition visible(UUID id) {
-        return past.there("council_condition", "id", id, () -> seen(id));
+        return past.there("council_condition", "id", id, () -> seen(existing(id)));
     }
 
-    private FollowedCondition seen(UUID id) {
-        FollowedCondition condition = table.find(id).orElseThrow(() -> new NotFound("problem.condition-not-found"));
+    @Override
+    public ConditionContext find(Target target) {
+        return context(visible(Ids.of(target.text("id"))));
+    }
+
+    @Override
+    public ConditionContext lock(Target target) {
+        return context(seen(table.lock(Ids.of(target.text("id")))));
+    }
+
+    @Override
+    public String page(ConditionContext context) {
+        return "/conditions/" + context.condition().id();
+    }
+
+    private ConditionContext context(FollowedCondition condition) {
+        return new ConditionContext(condition, conditionAccess.standing(List.of(condition)));
+    }
+
+    private FollowedCondition existing(UUID id) {
+        return table.find(id).orElseThrow(() -> new NotFound("problem.condition-not-found"));
+    }
+
+    private FollowedCondition seen(FollowedCondition condition) {
         if (!condition.owner().equals(people.current().id())) {
             conditionAccess.mustSee(condition);
         }
@@ -132,6 +157,6 @@ public class ConditionList {
 
     /** Condition of a task, for whoever has the task. */
     public FollowedCondition ofTask(UUID id) {
-        return table.find(id).orElseThrow(() -> new NotFound("problem.condition-not-found"));
+        return existing(id);
     }
 }

@@ -1,48 +1,70 @@
 package org.hito.council.condition;
 
 import java.time.LocalDate;
-import java.util.List;
-import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.SentAct;
+import org.hito.form.FieldError;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.core.annotation.Order;
 
-/** The chair gives more time for a condition; a second time where the rule leaves that to the chair. */
-@Component
-public class ExtendCondition {
+/** The chair gives more time for a condition. A second extension needs a vote if the body's rule says so. */
+@Order(1)
+@CommandRoute(
+        name = "extend-condition",
+        summary = "Give more time for a condition; until is the new date",
+        page = "/conditions/{id}/extend",
+        operation = "condition_extend",
+        optionalBody = true,
+        may = "extend",
+        notice = "council.condition.extended")
+public class ExtendCondition implements InputCommand<ConditionContext, SentAct, None> {
 
     private final ConditionTable table;
-    private final ConditionAccess access;
     private final ConditionToken token;
     private final ConditionTrail trail;
 
-    ExtendCondition(ConditionTable table, ConditionAccess access, ConditionToken token, ConditionTrail trail) {
+    ExtendCondition(ConditionTable table, ConditionToken token, ConditionTrail trail) {
         this.table = table;
-        this.access = access;
         this.token = token;
         this.trail = trail;
     }
 
-    public Permission permission(FollowedCondition condition, Standing standing) {
-        return standing.asChair(condition)
+    @Override
+    public Permission permission(ConditionContext context) {
+        return context.standing().asChair(context.condition());
+    }
+
+    @Override
+    public Permission precondition(ConditionContext context) {
+        FollowedCondition condition = context.condition();
+        return context.standing()
+                .whilePending(condition)
                 .unless(condition.lapsed() != null, () -> new StateMoved("problem.condition-is.LAPSED"))
                 .unless(
-                        condition.extensions() > 0 && standing.bodyDecides(condition),
+                        condition.extensions() > 0 && context.standing().bodyDecides(condition),
                         () -> new NotAllowed("problem.body-extends"));
     }
 
-    @Transactional
-    public void execute(UUID id, LocalDate until, String grounds) {
-        FollowedCondition condition = table.lock(id);
-        access.mustSee(condition);
-        permission(condition, access.standing(List.of(condition)))
-                .unless(!until.isAfter(condition.due()), () -> StateMoved.slip("problem.not-an-extension"))
-                .require();
-        table.extended(id, grounds, until);
-        table.extendedByChair(id);
+    @Override
+    public None execute(ConditionContext context, SentAct input, InputCheck check) {
+        FollowedCondition condition = context.condition();
+        LocalDate until = check.day("until", input.until());
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        // The due date is compared only if the condition can be extended at all.
+        if (!until.isAfter(condition.due())) {
+            check.add(FieldError.notBefore("until", condition.due().plusDays(1)));
+            check.validate();
+        }
+        table.extended(condition.id(), grounds, until);
+        table.extendedByChair(condition.id());
         trail.extended(condition, grounds, until);
-        token.dueMoved(id, until);
+        token.dueMoved(condition.id(), until);
+        return None.NONE;
     }
 }

@@ -37,31 +37,26 @@ public record Standing(
         return deciders.get(condition.body()) == WaivedBy.BODY;
     }
 
-    /** Leave of the chair to change a condition, whatever is changed about it. */
+    /** The chair may change a condition, unless they are recused from its item or have to meet it themselves. */
     Permission asChair(FollowedCondition condition) {
-        return worked(
-                Permission.granted()
-                        .unless(!chairs(condition), () -> new NotAllowed("problem.not-the-chair"))
-                        .unless(isRecused(condition), () -> new NotAllowed("problem.recused"))
-                        .unless(owns(condition), () -> new NotAllowed("problem.own-condition")),
-                condition);
+        return Permission.granted()
+                .unless(!chairs(condition), () -> new NotAllowed("problem.not-the-chair"))
+                .unless(isRecused(condition), () -> new NotAllowed("problem.recused"))
+                .unless(owns(condition), () -> new NotAllowed("problem.own-condition"));
     }
 
-    /** Leave of its owner, or of the chair, to ask something about a condition. */
+    /** The owner and the chair may ask the body about a condition. */
     Permission asParty(FollowedCondition condition) {
-        return worked(
-                Permission.granted()
-                        .unless(
-                                !chairs(condition) && !owns(condition),
-                                () -> new NotAllowed("problem.not-asking-for-condition"))
-                        .unless(isRecused(condition), () -> new NotAllowed("problem.recused")),
-                condition);
+        return Permission.granted()
+                .unless(!chairs(condition) && !owns(condition), () -> new NotAllowed("problem.not-asking-for-condition"))
+                .unless(isRecused(condition), () -> new NotAllowed("problem.recused"));
     }
 
-    /** Conditions rest while the initiative is on hold, and nothing is asked of one that is settled. */
-    private Permission worked(Permission permission, FollowedCondition condition) {
+    /** The condition is not settled, and its initiative is neither on hold nor ended. */
+    Permission whilePending(FollowedCondition condition) {
         InitiativeStatus status = condition.initiative() == null ? null : initiatives.get(condition.initiative());
-        return permission.unless(status != null && !status.atWork(), () -> new StateMoved("problem.initiative-is." + status))
+        return Permission.granted()
+                .unless(status != null && !status.atWork(), () -> new StateMoved("problem.initiative-is." + status))
                 .unless(!condition.asked(), () -> new StateMoved("problem.condition-is." + condition.status()));
     }
 

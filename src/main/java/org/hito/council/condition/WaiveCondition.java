@@ -2,36 +2,37 @@ package org.hito.council.condition;
 
 import java.time.Clock;
 import java.time.Instant;
-import java.util.List;
-import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.SentGrounds;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.core.annotation.Order;
 
-/** The chair no longer asks for a condition, where the rule leaves that to the chair. */
-@Component
-public class WaiveCondition {
+/** The chair waives a condition, if the body's rule leaves that to the chair. */
+@Order(2)
+@CommandRoute(
+        name = "waive-condition",
+        summary = "Waive a condition, if the rule leaves that to the chair",
+        page = "/conditions/{id}/waive",
+        operation = "condition_waive",
+        optionalBody = true,
+        may = "waive",
+        notice = "council.condition.waived")
+public class WaiveCondition implements InputCommand<ConditionContext, SentGrounds, None> {
 
     private final ConditionTable table;
-    private final ConditionAccess access;
     private final ConditionToken token;
     private final ConditionTrail trail;
     private final Lateness lateness;
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    WaiveCondition(
-            ConditionTable table,
-            ConditionAccess access,
-            ConditionToken token,
-            ConditionTrail trail,
-            Lateness lateness,
-            CurrentActor currentActor,
-            Clock clock) {
+    WaiveCondition(ConditionTable table, ConditionToken token, ConditionTrail trail, Lateness lateness, CurrentActor currentActor, Clock clock) {
         this.table = table;
-        this.access = access;
         this.token = token;
         this.trail = trail;
         this.lateness = lateness;
@@ -39,20 +40,29 @@ public class WaiveCondition {
         this.clock = clock;
     }
 
-    public Permission permission(FollowedCondition condition, Standing standing) {
-        return standing.asChair(condition)
-                .unless(standing.bodyDecides(condition), () -> new NotAllowed("problem.body-waives"));
+    @Override
+    public Permission permission(ConditionContext context) {
+        return context.standing().asChair(context.condition());
     }
 
-    @Transactional
-    public void execute(UUID id, String grounds) {
-        FollowedCondition condition = table.lock(id);
-        access.mustSee(condition);
-        permission(condition, access.standing(List.of(condition))).require();
+    @Override
+    public Permission precondition(ConditionContext context) {
+        FollowedCondition condition = context.condition();
+        return context.standing()
+                .whilePending(condition)
+                .unless(context.standing().bodyDecides(condition), () -> new NotAllowed("problem.body-waives"));
+    }
+
+    @Override
+    public None execute(ConditionContext context, SentGrounds input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        FollowedCondition condition = context.condition();
         Instant now = clock.instant();
-        table.settle(id, ConditionStatus.WAIVED, currentActor.person(), grounds, now);
+        table.settle(condition.id(), ConditionStatus.WAIVED, currentActor.person(), grounds, now);
         trail.waived(condition, grounds, now);
         lateness.over(condition);
-        token.settled(id);
+        token.settled(condition.id());
+        return None.NONE;
     }
 }

@@ -8,6 +8,12 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.Redirect;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.council.body.Bodies;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
@@ -16,18 +22,21 @@ import org.hito.platform.CurrentActor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Whoever chairs the body today, or the secretary of the initiative, says with grounds when a decision is to be looked at
- * again, or that it was. Where that is today, its readers are told at once. The decision itself stays as it is: only a new one
- * takes its place.
+ * The body's chair or the initiative's secretary plans the review of a decision, or records that it has been reviewed. If the
+ * review is due today, the notifications go out at once. The decision itself does not change.
  */
-@Component
-public class ReviewDecision {
+@CommandRoute(
+        name = "review-decision",
+        summary = "Plan the review of a decision or, without a date, record that it has been reviewed",
+        page = "/decisions/{id}/review",
+        operation = "decision_review",
+        optionalBody = true,
+        may = "review",
+        notice = "council.review.planned")
+public class ReviewDecision implements InputCommand<DecisionContext, SentReview, ReviewDecision.Reviewed>, SubjectLoader<DecisionContext> {
 
     private final DecisionRegister register;
     private final Bodies bodies;
@@ -39,16 +48,7 @@ public class ReviewDecision {
     private final JdbcClient jdbc;
     private final Clock clock;
 
-    ReviewDecision(
-            DecisionRegister register,
-            Bodies bodies,
-            Team team,
-            DueReviews reviews,
-            CommunityCalendar calendar,
-            DecisionTrail trail,
-            CurrentActor currentActor,
-            JdbcClient jdbc,
-            Clock clock) {
+    ReviewDecision(DecisionRegister register, Bodies bodies, Team team, DueReviews reviews, CommunityCalendar calendar, DecisionTrail trail, CurrentActor currentActor, JdbcClient jdbc, Clock clock) {
         this.register = register;
         this.bodies = bodies;
         this.team = team;
@@ -78,29 +78,57 @@ public class ReviewDecision {
                         .collect(Collectors.toSet()));
     }
 
-    public Permission permission(Decision decision, Reviewer reader) {
-        return Permission.granted()
-                .unless(decision.papersClosed(), () -> new NotAllowed("problem.recused"))
-                .unless(!reader.answersFor(decision), () -> new NotAllowed("problem.neither-chair-nor-secretary"))
-                .unless(decision.superseded(), () -> new StateMoved("problem.decision-superseded"));
+    /** @param planned false if the review is over and no other is planned */
+    public record Reviewed(UUID decision, boolean planned) {}
+
+    @Override
+    public DecisionContext find(Target target) {
+        Decision decision = visible(target);
+        return new DecisionContext(decision, reviewer(List.of(decision)));
     }
 
-    /** @param due null where it was looked at and no further day is planned */
-    @Transactional
-    public void execute(UUID round, @Nullable LocalDate due, String grounds) {
-        register.visible(round);
+    @Override
+    public DecisionContext lock(Target target) {
         jdbc.sql("SELECT id FROM council_round WHERE id = ? FOR UPDATE")
-                .param(round)
+                .param(visible(target).id())
                 .query(UUID.class)
                 .single();
-        Decision decision = register.visible(round);
-        permission(decision, reviewer(List.of(decision)))
-                .unless(
-                        due == null
-                                && (decision.review() == null
-                                        || decision.review().due() == null),
-                        () -> new StateMoved("problem.no-review-planned"))
-                .require();
+        return find(target);
+    }
+
+    private Decision visible(Target target) {
+        return register.visible(target.id("problem.decision-not-found"));
+    }
+
+    @Override
+    public String page(DecisionContext context) {
+        return "/decisions/" + context.decision().id();
+    }
+
+    @Override
+    public Permission permission(DecisionContext context) {
+        Decision decision = context.decision();
+        return Permission.granted()
+                .unless(decision.papersClosed(), () -> new NotAllowed("problem.recused"))
+                .unless(!context.reviewer().answersFor(decision), () -> new NotAllowed("problem.neither-chair-nor-secretary"));
+    }
+
+    @Override
+    public Permission precondition(DecisionContext context) {
+        return Permission.granted()
+                .unless(context.decision().superseded(), () -> new StateMoved("problem.decision-superseded"));
+    }
+
+    @Override
+    public Reviewed execute(DecisionContext context, SentReview input, InputCheck check) {
+        LocalDate due = check.optionalDay("date", input.date());
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        Decision decision = context.decision();
+        UUID round = decision.id();
+        if (due == null && (decision.review() == null || decision.review().due() == null)) {
+            throw new StateMoved("problem.no-review-planned");
+        }
         jdbc.sql(
                         """
                         INSERT INTO council_review (round, due, grounds, set_by, set_at) VALUES (?, ?, ?, ?, ?)
@@ -119,5 +147,11 @@ public class ReviewDecision {
         } else if (!due.isAfter(calendar.today())) {
             reviews.tell();
         }
+        return new Reviewed(round, due != null);
+    }
+
+    @Override
+    public Redirect redirect(DecisionContext context, Reviewed result, Redirect standard) {
+        return result.planned() ? standard : standard.notice("council.review.done");
     }
 }

@@ -2,82 +2,154 @@ package org.hito.council.election;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.ApiView;
+import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.council.round.OpenItem;
 import org.hito.council.round.PutToVote;
-import org.hito.council.rule.Choice;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundAccess;
+import org.hito.council.round.RoundList;
 import org.hito.council.session.SessionAccess;
 import org.hito.identity.PersonView;
+import org.hito.platform.BadInput;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 
 /**
- * Whoever convenes a body asks it to choose among candidates or ways to go: at its next session, where the choice waits for the
- * agenda, or at once in writing, if the rule of the body allows that.
+ * Whoever convenes a body asks it to choose among candidates or options. The choice waits for the agenda of the next session, or is
+ * voted on in writing at once if the body's rule allows that.
  */
-@Component
-public class AskToChoose {
+@CommandForm(title = "council.choice.ask", lead = "council.choice.ask.lead", branching = true)
+@CommandRoute(
+        name = "ask-to-choose",
+        summary = "Ask a body to choose among candidates or options",
+        page = "/bodies/{id}/choices/new",
+        api = "POST /api/bodies/{id}/choices",
+        operation = "election_ask",
+        status = HttpStatus.CREATED,
+        notice = "council.choice.waits")
+public class AskToChoose implements FormCommand<Body, AskToChoose.Asked>, SubjectLoader<Body>, ApiView<AskToChoose.Asked, AskToChoose.AskedView> {
 
     private final Bodies bodies;
     private final SessionAccess access;
     private final OpenItem openItem;
     private final PutToVote putToVote;
     private final CurrentActor currentActor;
+    private final ChoiceForms forms;
+    private final RoundList rounds;
+    private final RoundAccess roundAccess;
 
-    AskToChoose(
-            Bodies bodies, SessionAccess access, OpenItem openItem, PutToVote putToVote, CurrentActor currentActor) {
+    AskToChoose(Bodies bodies, SessionAccess access, OpenItem openItem, PutToVote putToVote, CurrentActor currentActor, ChoiceForms forms, RoundList rounds, RoundAccess roundAccess) {
         this.bodies = bodies;
         this.access = access;
         this.openItem = openItem;
         this.putToVote = putToVote;
         this.currentActor = currentActor;
+        this.forms = forms;
+        this.rounds = rounds;
+        this.roundAccess = roundAccess;
     }
 
-    /**
-     * @param inWriting voted on at once and not at a session
-     * @param secret nobody learns who votes for whom
-     */
-    public record Asked(String title, String text, Choice choice, boolean inWriting, boolean secret) {}
+    /** @param round null if the choice waits for a session */
+    public record Asked(UUID item, @Nullable Round round) {}
 
+    /**
+     * @param item as {@code items} of a session takes it
+     * @param round of the written vote that has begun, or null where the choice waits for a session
+     */
+    public record AskedView(UUID item, @Nullable UUID round) {}
+
+    /** The body does not change, so it is not locked. */
+    @Override
+    public Body find(Target target) {
+        if (!target.hasId()) {
+            throw new BadInput("problem.missing", "body");
+        }
+        return bodies.get(Ids.of(target.text("id")));
+    }
+
+    @Override
+    public String page(Body body) {
+        return "/bodies/" + body.id();
+    }
+
+    @Override
+    public String title(Body body) {
+        return body.name();
+    }
+
+    @Override
     public Permission permission(Body body) {
         return Permission.granted().unless(!access.convenes(body), () -> new NotAllowed("problem.not-convening"));
     }
 
-    /** @return the item */
-    @Transactional
-    public UUID execute(UUID id, Asked asked) {
-        Body body = bodies.get(id);
-        permission(body).require();
-        if (asked.inWriting() && !body.rule().choicesInWriting()) {
+    @Override
+    public FormPrefill prefill(Body body) {
+        return forms.prefill(body);
+    }
+
+    @Override
+    public Asked execute(Body body, FormInput input) {
+        AskToChooseForm form = input.validate(AskToChooseForm.class, forms::errors);
+        boolean inWriting = form.way() == AskToChooseForm.Way.WRITING;
+        boolean secret = form.ballot() == AskToChooseForm.BallotKind.SECRET;
+        if (inWriting && !body.rule().choicesInWriting()) {
             throw new StateMoved("problem.choice-not-in-writing");
         }
-        if (asked.secret() && !body.rule().secretBallot()) {
+        if (secret && !body.rule().secretBallot()) {
             throw new StateMoved("problem.secret-not-allowed");
         }
         Question question = new Question(
-                id,
+                body.id(),
                 ItemKind.STRATEGIC,
                 null,
                 null,
                 null,
                 1,
-                asked.title(),
-                asked.text(),
+                form.title().strip(),
+                form.text().strip(),
                 List.of(),
                 List.of(),
-                submitter(id),
+                submitter(body.id()),
                 null,
-                asked.choice(),
-                asked.secret(),
-                !asked.inWriting());
-        return asked.inWriting() ? putToVote.execute(question) : openItem.execute(question);
+                forms.choice(body.id(), form),
+                secret,
+                !inWriting);
+        UUID item = inWriting ? putToVote.execute(question) : openItem.execute(question);
+        return new Asked(item, rounds.last(item).orElse(null));
+    }
+
+    /** Opens the vote if it has begun and the user may see it. */
+    @Override
+    public Redirect redirect(Body body, Asked asked, Redirect standard) {
+        Round round = asked.round();
+        if (round == null) {
+            return standard;
+        }
+        Redirect opened = standard.notice("council.choice.opened");
+        return roundAccess.sees(round) ? opened.to("/rounds/" + round.id()) : opened;
+    }
+
+    @Override
+    public AskedView view(Asked asked) {
+        Round round = asked.round();
+        return new AskedView(asked.item(), round == null ? null : round.id());
     }
 
     /** A secretary, who does not vote: whoever submits an item loses the vote on it, and a chair who convenes keeps the own one. */

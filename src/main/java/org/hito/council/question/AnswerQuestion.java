@@ -2,22 +2,34 @@ package org.hito.council.question;
 
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import org.hito.audit.Trail;
-import org.hito.council.item.Item;
+import org.hito.command.ApiView;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.council.round.RoundAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
-/** The director of the initiative answers, once, so that nobody has voted after another answer. */
-@Component
-public class AnswerQuestion {
+/** The director of the initiative answers a question. The answer is final, so that all members vote on the same one. */
+@CommandRoute(
+        name = "answer-question",
+        summary = "Answer a member's question",
+        page = "/rounds/{id}/questions/{question}/answer",
+        operation = "question_answer",
+        optionalBody = true,
+        may = "answer",
+        notice = "council.question.answered")
+public class AnswerQuestion implements InputCommand<QuestionContext, SentText, QuestionContext>, SubjectLoader<QuestionContext>, ApiView<QuestionContext, List<QuestionsOfItem.Asked>> {
 
     private final QuestionTable table;
     private final RoundAccess access;
@@ -25,40 +37,59 @@ public class AnswerQuestion {
     private final CurrentActor currentActor;
     private final Trail trail;
     private final Clock clock;
+    private final QuestionsOfItem questions;
 
-    AnswerQuestion(
-            QuestionTable table,
-            RoundAccess access,
-            Initiatives initiatives,
-            CurrentActor currentActor,
-            Trail trail,
-            Clock clock) {
+    AnswerQuestion(QuestionTable table, RoundAccess access, Initiatives initiatives, CurrentActor currentActor, Trail trail, Clock clock, QuestionsOfItem questions) {
         this.table = table;
         this.access = access;
         this.initiatives = initiatives;
         this.currentActor = currentActor;
         this.trail = trail;
         this.clock = clock;
+        this.questions = questions;
     }
 
-    Permission permission(Item item, MemberQuestion question) {
-        UUID initiative = item.initiative();
+    /** Only this command loads a single question, so it is always locked. */
+    @Override
+    public QuestionContext find(Target target) {
+        UUID round = access.visible(Ids.of(target.text("id"))).id();
+        MemberQuestion question = table.lock(Ids.of(target.text("question")))
+                .orElseThrow(() -> new NotFound("problem.question-not-found"));
+        return new QuestionContext(round, access.item(question.item()), question);
+    }
+
+    @Override
+    public String page(QuestionContext context) {
+        return "/rounds/" + context.round();
+    }
+
+    @Override
+    public Permission permission(QuestionContext context) {
+        UUID initiative = context.item().initiative();
         boolean directs = initiative != null
                 && currentActor.person().equals(initiatives.get(initiative).director());
-        return Permission.granted()
-                .unless(!directs, () -> new NotAllowed("problem.director-answers"))
-                .unless(question.answer() != null, () -> StateMoved.slip("problem.question-answered"));
+        return Permission.granted().unless(!directs, () -> new NotAllowed("problem.director-answers"));
     }
 
-    @Transactional
-    public void execute(UUID id, String answer) {
-        MemberQuestion question = table.lock(id).orElseThrow(() -> new NotFound("problem.question-not-found"));
-        Item item = access.item(question.item());
-        permission(item, question).require();
+    @Override
+    public Permission precondition(QuestionContext context) {
+        return Permission.granted()
+                .unless(context.question().answer() != null, () -> StateMoved.slip("problem.question-answered"));
+    }
+
+    @Override
+    public QuestionContext execute(QuestionContext context, SentText input, InputCheck check) {
+        String answer = input.validate(check);
         Instant now = clock.instant();
-        table.answer(id, currentActor.person(), now, answer);
-        trail.record(AskDirector.entry(item, "council.question-answered", question)
+        table.answer(context.question().id(), currentActor.person(), now, answer);
+        trail.record(AskDirector.entry(context.item(), "council.question-answered", context.question())
                 .with("text", answer)
                 .with(AskDirector.AT, now.toString()));
+        return context;
+    }
+
+    @Override
+    public List<QuestionsOfItem.Asked> view(QuestionContext context) {
+        return questions.of(context.round());
     }
 }

@@ -1,60 +1,70 @@
 package org.hito.council.question;
 
+import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.ApiView;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
 import org.hito.council.item.Item;
-import org.hito.council.round.Round;
-import org.hito.council.round.RoundAccess;
-import org.hito.council.round.RoundAct;
+import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundStanding;
-import org.hito.council.round.RoundStandings;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
-/** Whoever may vote on an item of an initiative asks its director about it: while the vote is open, or while the item waits for one. */
-@Component
-public class AskDirector implements RoundAct {
+/** A member who may vote on an initiative's item asks its director a question, while the vote is open or adjourned. */
+@CommandRoute(
+        name = "ask-director",
+        summary = "Ask the director of the initiative a question about the item",
+        page = "/rounds/{id}/questions",
+        operation = "question_ask",
+        optionalBody = true,
+        may = "ask",
+        notice = "council.question.asked")
+public class AskDirector implements InputCommand<RoundContext, SentText, None>, ApiView<RoundContext, List<QuestionsOfItem.Asked>> {
 
-    private final RoundAccess access;
-    private final RoundStandings standings;
     private final QuestionTable table;
     private final Trail trail;
+    private final QuestionsOfItem questions;
 
-    AskDirector(RoundAccess access, RoundStandings standings, QuestionTable table, Trail trail) {
-        this.access = access;
-        this.standings = standings;
+    AskDirector(QuestionTable table, Trail trail, QuestionsOfItem questions) {
         this.table = table;
         this.trail = trail;
+        this.questions = questions;
     }
 
     @Override
-    public String name() {
-        return "ask";
+    public Permission permission(RoundContext context) {
+        return context.asVoter();
     }
 
     @Override
-    public Permission permission(Round round, RoundStanding reader) {
-        return reader.beforeVoting(round)
-                .unless(round.item().initiative() == null, () -> new StateMoved("problem.nobody-answers"));
+    public Permission precondition(RoundContext context) {
+        return context.whileVotingOrAdjourned()
+                .unless(context.round().item().initiative() == null, () -> new StateMoved("problem.nobody-answers"));
     }
 
-    @Transactional
-    public UUID execute(UUID id, String text) {
-        Round round = access.lock(id);
-        RoundStanding reader = standings.of(round);
-        permission(round, reader).require();
-        Item item = round.item();
+    @Override
+    public None execute(RoundContext context, SentText input, InputCheck check) {
+        String text = input.validate(check);
+        RoundStanding reader = context.reader();
+        Item item = context.round().item();
         MemberQuestion question =
                 new MemberQuestion(UUID.randomUUID(), item.id(), reader.person(), reader.now(), text, null, null, null);
         table.add(question);
         trail.record(entry(item, "council.question-asked", question)
                 .with("text", text)
                 .with(AT, question.askedAt().toString()));
-        return question.id();
+        return None.NONE;
+    }
+
+    @Override
+    public List<QuestionsOfItem.Asked> view(RoundContext context) {
+        return questions.of(context.round().id());
     }
 
     /** When it was asked or answered. */

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.command.Commands;
 import org.hito.council.item.Item;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
@@ -36,14 +37,14 @@ public class QuestionsOfItem {
 
     private final QuestionTable table;
     private final RoundAccess access;
-    private final AnswerQuestion answer;
     private final People people;
+    private final Commands commands;
 
-    QuestionsOfItem(QuestionTable table, RoundAccess access, AnswerQuestion answer, People people) {
+    QuestionsOfItem(QuestionTable table, RoundAccess access, People people, Commands commands) {
         this.table = table;
         this.access = access;
-        this.answer = answer;
         this.people = people;
+        this.commands = commands;
     }
 
     /** Nothing for a reader to whom the papers are closed. */
@@ -66,7 +67,7 @@ public class QuestionsOfItem {
                         it.answeredBy() == null ? null : name(it.answeredBy(), names),
                         it.answeredAt(),
                         it.answer(),
-                        answer.permission(item, it).isGranted() ? List.of("answer") : List.of()))
+                        commands.may(new QuestionContext(round, item, it))))
                 .toList();
     }
 

@@ -23,4 +23,9 @@ public interface AtSession {
 
     /** The acting person may open the page of that session. */
     boolean isSeen(UUID session);
+
+    /** The page of the round's session, if there is one and the current user may open it. */
+    default Optional<String> page(Round round) {
+        return of(round.id(), round.item().id()).filter(this::isSeen).map(it -> "/sessions/" + it);
+    }
 }

@@ -21,7 +21,7 @@ import org.springframework.transaction.annotation.Transactional;
  * first, so ballots of one round queue.
  */
 @Component
-public class CastBallot implements RoundAct {
+public class CastBallot {
 
     private final RoundTable rounds;
     private final RoundWriter writer;
@@ -91,14 +91,10 @@ public class CastBallot implements RoundAct {
         }
     }
 
-    @Override
-    public String name() {
-        return "ballot";
-    }
-
-    /** At a session only from the room, which is asked last. */
-    @Override
-    public Permission permission(Round round, RoundStanding reader) {
+    /** Whether the current user may vote now. At a session the user must also be present, which is checked last. */
+    public Permission permission(RoundContext context) {
+        Round round = context.round();
+        RoundStanding reader = context.reader();
         UUID person = reader.person();
         Permission permission = reader.worked(round, round.takesBallotOf(person, reader.now()));
         return permission.unless(
@@ -109,11 +105,17 @@ public class CastBallot implements RoundAct {
                 () -> new StateMoved("problem.not-at-the-session"));
     }
 
-    /** Directly on the round: a first ballot also completes the task that asks for it. */
+    /** Locks the round, checks the permission and casts the ballot. */
     @Transactional
     public void execute(UUID round, Said said) {
-        Round locked = access.lock(round);
-        Round.Cast cast = cast(locked, said);
+        onRound(permitted(access.lock(round)), said);
+    }
+
+    /** The caller has locked the round and checked the permission. A first ballot also completes the seat's task. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void onRound(RoundContext context, Said said) {
+        Round locked = context.round();
+        Round.Cast cast = cast(context, said);
         if (cast.first()) {
             token.seatDone(locked.item().id(), cast.seat().seat());
         } else if (!locked.open()) {
@@ -124,12 +126,18 @@ public class CastBallot implements RoundAct {
     /** By the task of a seat, which its caller completes. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void byTask(UUID item, Said said) {
-        cast(rounds.lockLast(item).orElseThrow(() -> new NotFound("problem.round-not-found")), said);
+        cast(permitted(rounds.lockLast(item).orElseThrow(() -> new NotFound("problem.round-not-found"))), said);
     }
 
-    private Round.Cast cast(Round round, Said said) {
-        RoundStanding reader = standings.of(round);
-        permission(round, reader).require();
+    private RoundContext permitted(Round locked) {
+        RoundContext context = standings.context(locked);
+        permission(context).require();
+        return context;
+    }
+
+    private Round.Cast cast(RoundContext context, Said said) {
+        Round round = context.round();
+        RoundStanding reader = context.reader();
         Round.Cast cast = round.cast(reader.person(), said, Way.OWN, reader.now());
         if (round.secret()) {
             writer.putInSecret(round, cast.seat(), said, reader.now());

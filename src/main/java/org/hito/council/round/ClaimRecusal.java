@@ -3,53 +3,30 @@ package org.hito.council.round;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
-/** A member claims that another seat has a conflict of interest; the chair rules on it while the round is open. */
+/** Claims that another seat has a conflict of interest. Whoever may {@link Recuse} may make such a claim. */
 @Component
-public class ClaimRecusal implements RoundAct {
+public class ClaimRecusal {
 
-    private final RoundAccess access;
     private final RoundWriter writer;
     private final CouncilTrail trail;
-    private final RoundStandings standings;
 
-    ClaimRecusal(RoundAccess access, RoundWriter writer, CouncilTrail trail, RoundStandings standings) {
-        this.access = access;
+    ClaimRecusal(RoundWriter writer, CouncilTrail trail) {
         this.writer = writer;
         this.trail = trail;
-        this.standings = standings;
     }
 
-    @Override
-    public String name() {
-        return "claim";
-    }
-
-    @Override
-    public Permission permission(Round round, RoundStanding reader) {
-        return asHolder(round, reader)
-                .unless(on(round, reader).isEmpty(), () -> new StateMoved("problem.nobody-can-rule"));
-    }
-
-    @Override
-    public Set<UUID> on(Round round, RoundStanding reader) {
-        return asHolder(round, reader).isGranted()
-                ? round.roll().stream()
-                        .filter(seat -> about(seat, round, reader).isGranted())
-                        .map(RollSeat::seat)
-                        .collect(Collectors.toSet())
-                : Set.of();
-    }
-
-    private static Permission asHolder(Round round, RoundStanding reader) {
-        return reader.asVoter(round)
-                .unless(round.seatOf(reader.person()).isEmpty(), () -> new NotAllowed("problem.not-your-seat"));
+    /** The seats about which the current user could make a claim. */
+    public Set<UUID> claimableSeats(RoundContext context) {
+        Round round = context.round();
+        return round.roll().stream()
+                .filter(seat -> about(seat, round, context.reader()).isGranted())
+                .map(RollSeat::seat)
+                .collect(Collectors.toSet());
     }
 
     private static Permission about(RollSeat seat, Round round, RoundStanding reader) {
@@ -64,11 +41,9 @@ public class ClaimRecusal implements RoundAct {
                         () -> new StateMoved("problem.nobody-can-rule"));
     }
 
-    @Transactional
-    public UUID execute(UUID id, UUID seatId, String grounds) {
-        Round round = access.lock(id);
-        RoundStanding reader = standings.of(round);
-        asHolder(round, reader).require();
+    void add(RoundContext context, UUID seatId, String grounds) {
+        Round round = context.round();
+        RoundStanding reader = context.reader();
         RollSeat seat = round.roll().stream()
                 .filter(it -> it.seat().equals(seatId))
                 .findFirst()
@@ -78,6 +53,5 @@ public class ClaimRecusal implements RoundAct {
         RollSeat claimed = round.put(seat.claimed(claim));
         writer.add(round, claimed, claim);
         trail.claimed(round, claimed, claim);
-        return claim.id();
     }
 }

@@ -3,18 +3,33 @@ package org.hito.council.round;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.Redirect;
+import org.hito.command.SentGrounds;
 import org.hito.council.rule.Outcome;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Closes a round with the count as it stands: the chair at any time, the process at the deadline. */
-@Component
-public class CloseRound implements RoundAct {
+/**
+ * Closes a round with its current count. The chair may do so at any time, and the process does it at the deadline. Without a
+ * quorum the round lapses and the item is called again.
+ */
+@CommandRoute(
+        name = "close-round",
+        summary = "Close a round with its current count",
+        page = "/rounds/{id}/close",
+        operation = "round_close",
+        optionalBody = true,
+        may = "close",
+        notice = "council.round.closed-notice")
+public class CloseRound implements InputCommand<RoundContext, SentGrounds, None> {
 
     /** How a round ended, as the gateway of the process reads it. */
     public enum Ending {
@@ -28,49 +43,44 @@ public class CloseRound implements RoundAct {
     public record Ended(Ending ending, @Nullable Outcome outcome) {}
 
     private final RoundTable rounds;
-    private final RoundAccess access;
     private final EndRound endRound;
     private final Consent consent;
     private final RoundToken token;
-    private final RoundStandings standings;
     private final Clock clock;
 
-    CloseRound(
-            RoundTable rounds,
-            RoundAccess access,
-            EndRound endRound,
-            Consent consent,
-            RoundToken token,
-            RoundStandings standings,
-            Clock clock) {
+    CloseRound(RoundTable rounds, EndRound endRound, Consent consent, RoundToken token, Clock clock) {
         this.rounds = rounds;
-        this.access = access;
         this.endRound = endRound;
         this.consent = consent;
         this.token = token;
-        this.standings = standings;
         this.clock = clock;
     }
 
     @Override
-    public String name() {
-        return "close";
+    public Permission permission(RoundContext context) {
+        return context.asChair();
     }
 
     @Override
-    public Permission permission(Round round, RoundStanding reader) {
-        return reader.asChair(round)
+    public Permission precondition(RoundContext context) {
+        Round round = context.round();
+        return context.whileOpen()
                 .unless(round.secret() && !round.call().inSession(), () -> new StateMoved("problem.secret-vote-runs"));
     }
 
-    /** By the chair; below the quorum the round lapses and the item is called again. */
-    @Transactional
-    public Ended byChair(UUID id, @Nullable String grounds) {
-        Round round = access.lock(id);
-        permission(round, standings.of(round)).require();
+    @Override
+    public None execute(RoundContext context, SentGrounds input, InputCheck check) {
+        String grounds = check.optionalGrounds(input.grounds());
+        check.validate();
+        Round round = context.round();
         endRound.close(round, EndedBy.CHAIR, grounds, clock.instant());
         token.roundClosed(round.item().id());
-        return ended(round);
+        return None.NONE;
+    }
+
+    @Override
+    public Redirect redirect(RoundContext context, None result, Redirect standard) {
+        return ended(context.round()).outcome() == null ? standard.notice("council.round.lapsed-notice") : standard;
     }
 
     /** By the process: closes what is still open, and says how the round ended. */
@@ -87,7 +97,8 @@ public class CloseRound implements RoundAct {
         return ended(round);
     }
 
-    private static Ended ended(Round round) {
+    /** How a round that is no longer open ended. */
+    public static Ended ended(Round round) {
         Round.End end = round.end();
         return switch (end.status()) {
             case CLOSED -> new Ended(Ending.DECIDED, end.outcome());

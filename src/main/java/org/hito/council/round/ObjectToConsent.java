@@ -1,50 +1,58 @@
 package org.hito.council.round;
 
-import java.util.UUID;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.command.Redirect;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
-/** One member who is there objects, without having to say why, and the point is voted on like any other. */
-@Component
-public class ObjectToConsent implements RoundAct {
+/** A member who is present objects to an approval by consent, without giving reasons. The ordinary vote then goes on. */
+@CommandRoute(
+        name = "object-to-consent",
+        summary = "Object to an approval by consent, so that the ordinary vote goes on",
+        page = "/rounds/{id}/consent/objection",
+        operation = "consent_object",
+        may = "object-to-consent",
+        notice = "council.consent.refused")
+public class ObjectToConsent implements ButtonCommand<RoundContext, None> {
 
-    private final RoundAccess access;
     private final Consent consent;
     private final AtSession session;
-    private final RoundStandings standings;
 
-    ObjectToConsent(RoundAccess access, Consent consent, AtSession session, RoundStandings standings) {
-        this.access = access;
+    ObjectToConsent(Consent consent, AtSession session) {
         this.consent = consent;
         this.session = session;
-        this.standings = standings;
     }
 
     @Override
-    public String name() {
-        return "object-to-consent";
+    public Permission permission(RoundContext context) {
+        return context.asVoter();
     }
 
     @Override
-    public Permission permission(Round round, RoundStanding reader) {
-        Permission voter = reader.asVoter(round)
+    public Permission precondition(RoundContext context) {
+        Round round = context.round();
+        Permission proposed = context.whileVoting()
                 .unless(round.consentUntil() == null, () -> new StateMoved("problem.consent-not-asked"));
-        return voter.unless(
-                voter.isGranted()
-                        && !session.isPresent(
-                                round.id(),
-                                round.seatFor(reader.person()).orElseThrow().seat(),
-                                reader.person()),
+        return proposed.unless(
+                proposed.isGranted()
+                        && !session.isPresent(round.id(), seat(context).seat(), context.reader().person()),
                 () -> new StateMoved("problem.not-at-the-session"));
     }
 
-    @Transactional
-    public void execute(UUID id) {
-        Round round = access.lock(id);
-        RoundStanding reader = standings.of(round);
-        permission(round, reader).require();
-        consent.refuse(round, round.seatFor(reader.person()).orElseThrow());
+    @Override
+    public None execute(RoundContext context) {
+        consent.refuse(context.round(), seat(context));
+        return None.NONE;
+    }
+
+    @Override
+    public Redirect redirect(RoundContext context, None result, Redirect standard) {
+        return session.page(context.round()).map(standard::to).orElse(standard);
+    }
+
+    private static RollSeat seat(RoundContext context) {
+        return context.round().seatFor(context.reader().person()).orElseThrow();
     }
 }

@@ -1,37 +1,43 @@
 package org.hito.council.round;
 
 import java.util.Objects;
-import java.util.UUID;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.command.Redirect;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Vote;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
-/** The chair proposes to take the point that a session votes on as approved, unless somebody objects in time. */
-@Component
-public class ProposeConsent implements RoundAct {
+/** The chair proposes to treat the session's open point as approved, unless somebody objects in time. */
+@CommandRoute(
+        name = "propose-consent",
+        summary = "Treat the open point as approved unless somebody objects before consentUntil",
+        page = "/rounds/{id}/consent",
+        operation = "consent_propose",
+        may = "propose-consent",
+        notice = "council.consent.proposed")
+public class ProposeConsent implements ButtonCommand<RoundContext, None> {
 
-    private final RoundAccess access;
     private final Consent consent;
-    private final RoundStandings standings;
+    private final AtSession session;
 
-    ProposeConsent(RoundAccess access, Consent consent, RoundStandings standings) {
-        this.access = access;
+    ProposeConsent(Consent consent, AtSession session) {
         this.consent = consent;
-        this.standings = standings;
+        this.session = session;
     }
 
     @Override
-    public String name() {
-        return "propose-consent";
+    public Permission permission(RoundContext context) {
+        return context.asChair();
     }
 
-    /** Never where somebody has voted otherwise already, nor where those who are there are too few to approve it. */
+    /** Nobody has voted against the point, and enough members are present to approve it. */
     @Override
-    public Permission permission(Round round, RoundStanding reader) {
-        Permission chair = reader.asChair(round)
+    public Permission precondition(RoundContext context) {
+        Round round = context.round();
+        Permission unopposed = context.whileOpen()
                 .unless(!round.call().inSession(), () -> new StateMoved("problem.consent-in-session"))
                 .unless(round.item().choice() != null, () -> new StateMoved("problem.asks-to-choose"))
                 .unless(round.secret(), () -> new StateMoved("problem.secret-vote"))
@@ -42,16 +48,19 @@ public class ProposeConsent implements RoundAct {
                                 .filter(Objects::nonNull)
                                 .anyMatch(it -> it.vote() != Vote.APPROVE),
                         () -> new StateMoved("problem.consent-opposed"));
-        return chair.unless(
-                chair.isGranted() && round.ifSilentAgree().outcome() != Outcome.APPROVED,
+        return unopposed.unless(
+                unopposed.isGranted() && round.ifSilentAgree().outcome() != Outcome.APPROVED,
                 () -> new StateMoved("problem.consent-too-few"));
     }
 
-    @Transactional
-    public void execute(UUID id) {
-        Round round = access.lock(id);
-        RoundStanding reader = standings.of(round);
-        permission(round, reader).require();
-        consent.ask(round, reader.now());
+    @Override
+    public None execute(RoundContext context) {
+        consent.ask(context.round(), context.reader().now());
+        return None.NONE;
+    }
+
+    @Override
+    public Redirect redirect(RoundContext context, None result, Redirect standard) {
+        return session.page(context.round()).map(standard::to).orElse(standard);
     }
 }

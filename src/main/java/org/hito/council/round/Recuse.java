@@ -1,52 +1,87 @@
 package org.hito.council.round;
 
-import java.util.UUID;
+import java.time.Instant;
+import java.util.Optional;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.Redirect;
+import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
-/** The acting person declares a conflict of interest: the seat leaves the bases and the papers are closed to the person. */
-@Component
-public class Recuse implements RoundAct {
+/**
+ * The holder of a seat declares a conflict of interest. The seat no longer counts, and its holder no longer reads the documents.
+ * If the input names a seat, the holder instead claims a conflict of that seat, and the chair rules on it.
+ */
+@CommandRoute(
+        name = "recuse",
+        summary = "Declare your own conflict of interest or, with a seat, claim another member's",
+        page = "/rounds/{id}/recusals",
+        operation = "recusal_recuse",
+        optionalBody = true,
+        may = "recusal",
+        notice = "council.round.recused")
+public class Recuse implements InputCommand<RoundContext, SentRecusal, None> {
 
-    private final RoundAccess access;
     private final RoundWriter writer;
     private final SeatDone seatDone;
     private final CouncilTrail trail;
-    private final RoundStandings standings;
+    private final ClaimRecusal claims;
 
-    Recuse(RoundAccess access, RoundWriter writer, SeatDone seatDone, CouncilTrail trail, RoundStandings standings) {
-        this.access = access;
+    Recuse(RoundWriter writer, SeatDone seatDone, CouncilTrail trail, ClaimRecusal claims) {
         this.writer = writer;
         this.seatDone = seatDone;
         this.trail = trail;
-        this.standings = standings;
+        this.claims = claims;
     }
 
     @Override
-    public String name() {
-        return "recusal";
+    public Permission permission(RoundContext context) {
+        return context.asVoter();
     }
 
     @Override
-    public Permission permission(Round round, RoundStanding reader) {
-        return reader.asVoter(round)
-                .unless(
-                        round.seatOf(reader.person()).isEmpty(),
-                        () -> new NotAllowed("problem.only-the-holder-recuses"));
+    public Permission precondition(RoundContext context) {
+        return context.whileVoting()
+                .unless(ownSeat(context).isEmpty(), () -> new NotAllowed("problem.only-the-holder-recuses"));
     }
 
-    @Transactional
-    public void execute(UUID id, @Nullable String grounds) {
-        Round round = access.lock(id);
-        RoundStanding reader = standings.of(round);
-        permission(round, reader).require();
-        RollSeat.Recusal recusal = new RollSeat.Recusal(RecusalKind.DECLARED, grounds, reader.now());
-        RollSeat seat = round.put(round.seatOf(reader.person()).orElseThrow().recused(recusal));
+    @Override
+    public None execute(RoundContext context, SentRecusal input, InputCheck check) {
+        if (input.seat() == null) {
+            String grounds = check.optionalGrounds(input.grounds());
+            check.validate();
+            declare(context, grounds);
+        } else {
+            if (context.whileVoting().isGranted() && ownSeat(context).isEmpty()) {
+                throw new NotAllowed("problem.not-your-seat");
+            }
+            String grounds = check.grounds(input.grounds());
+            check.validate();
+            claims.add(context, Ids.of(input.seat()), grounds);
+        }
+        return None.NONE;
+    }
+
+    @Override
+    public Redirect redirect(RoundContext context, None result, Redirect standard) {
+        return ownSeat(context).orElseThrow().recused() ? standard : standard.notice("council.claim.made");
+    }
+
+    private void declare(RoundContext context, @Nullable String grounds) {
+        Round round = context.round();
+        Instant now = context.reader().now();
+        RollSeat.Recusal recusal = new RollSeat.Recusal(RecusalKind.DECLARED, grounds, now);
+        RollSeat seat = round.put(ownSeat(context).orElseThrow().recused(recusal));
         writer.recuse(round, seat, recusal);
         trail.recused(round, seat, recusal);
-        seatDone.afterRecusal(round, seat, reader.now());
+        seatDone.afterRecusal(round, seat, now);
+    }
+
+    private static Optional<RollSeat> ownSeat(RoundContext context) {
+        return context.round().seatOf(context.reader().person());
     }
 }

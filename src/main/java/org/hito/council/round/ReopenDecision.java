@@ -1,60 +1,69 @@
 package org.hito.council.round;
 
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.SentGrounds;
 import org.hito.council.body.Bodies;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.http.HttpStatus;
 
 /**
- * The chair puts a closed decision to the vote again: as a new item that supersedes it, while the decision stays as it was.
- * A milestone comes back by its submission or by a condition that lapsed, because a process stands behind it.
+ * The chair puts a closed decision to the vote again, as a new item that supersedes it. The result is the new item's round.
+ * Milestones cannot be reopened, because their process decides when they return to the council.
  */
-@Component
-public class ReopenDecision implements RoundAct {
+@CommandRoute(
+        name = "reopen-decision",
+        summary = "Put a closed decision to the vote again; returns the round of the new item",
+        page = "/rounds/{id}/reopen",
+        operation = "round_reopen",
+        status = HttpStatus.CREATED,
+        optionalBody = true,
+        may = "reopen",
+        notice = "council.round.reopened")
+public class ReopenDecision implements InputCommand<RoundContext, SentGrounds, Round> {
 
-    private final RoundAccess access;
     private final PutToVote putToVote;
     private final CouncilTrail trail;
-    private final RoundStandings standings;
     private final Bodies bodies;
+    private final RoundList rounds;
 
-    ReopenDecision(
-            RoundAccess access, PutToVote putToVote, CouncilTrail trail, RoundStandings standings, Bodies bodies) {
-        this.access = access;
+    ReopenDecision(PutToVote putToVote, CouncilTrail trail, Bodies bodies, RoundList rounds) {
         this.putToVote = putToVote;
         this.trail = trail;
-        this.standings = standings;
         this.bodies = bodies;
+        this.rounds = rounds;
     }
 
     @Override
-    public String name() {
-        return "reopen";
+    public Permission permission(RoundContext context) {
+        return context.asChairToday();
     }
 
     @Override
-    public Permission permission(Round round, RoundStanding reader) {
+    public Permission precondition(RoundContext context) {
+        Round round = context.round();
         Item item = round.item();
-        Permission permission = reader.asChairToday(round)
+        Permission permission = context.whileActive()
                 .unless(item.kind() == ItemKind.YEAR, () -> new StateMoved("problem.year-not-reopened-here"))
                 .unless(item.kind() != ItemKind.STRATEGIC, () -> new StateMoved("problem.milestone-not-reopened-here"))
                 .unless(round.end().status() != RoundStatus.CLOSED, () -> new StateMoved("problem.not-decided"));
         return permission.unless(
-                permission.isGranted() && reader.successions().later().containsKey(item.id()),
+                permission.isGranted() && context.reader().successions().later().containsKey(item.id()),
                 () -> StateMoved.slip("problem.already-superseded"));
     }
 
-    /** @return the new item */
-    @Transactional
-    public UUID execute(UUID id, String grounds) {
-        Round round = access.lock(id);
+    @Override
+    public Round execute(RoundContext context, SentGrounds input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        Round round = context.round();
         Item item = round.item();
-        permission(round, standings.of(round)).require();
         UUID again = putToVote.execute(new Question(
                 item.body(),
                 item.kind(),
@@ -72,6 +81,6 @@ public class ReopenDecision implements RoundAct {
                 item.secret() && bodies.get(item.body()).rule().secretBallot(),
                 false));
         trail.reopened(round, again, grounds);
-        return again;
+        return rounds.last(again).orElseThrow();
     }
 }

@@ -147,7 +147,8 @@ public final class Round {
         return held() ? seated(person) : hears(person, now);
     }
 
-    private Permission seated(UUID person) {
+    /** Whether the person holds a seat that may vote, or stands in for one. */
+    Permission seated(UUID person) {
         Optional<RollSeat> seat = seatFor(person);
         return Permission.granted()
                 .unless(seat.isEmpty(), () -> new NotAllowed("problem.not-your-seat"))

@@ -10,7 +10,6 @@ import org.hito.council.item.Successions;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
 import org.springframework.util.function.SingletonSupplier;
 
 /** What the acting person is to some rounds, read once for all of them, and nothing before it is asked for. */
@@ -76,33 +75,12 @@ public final class RoundStanding {
         return round.countIsSealed() && !audited.test(round);
     }
 
-    /** Leave to speak for a seat that one holds or stands in for. */
-    public Permission asVoter(Round round) {
-        return worked(round, round.hears(person, now));
-    }
-
-    /** Leave to prepare the vote for such a seat, also while the item waits to be taken up again. */
-    public Permission beforeVoting(Round round) {
-        return worked(round, round.prepares(person, now));
-    }
-
-    /** Leave to end an open round, for whoever chaired as it opened. */
-    public Permission asChair(Round round) {
-        return worked(
-                round,
-                Permission.granted()
-                        .unless(!round.isChairedBy(person), () -> new NotAllowed("problem.not-the-chair"))
-                        .unless(!round.open(), () -> new StateMoved("problem.round-closed")));
-    }
-
-    /** A round that is over is in the hands of whoever chairs its body today and is not recused from its item. */
-    Permission asChairToday(Round round) {
+    /** Whether the person chairs the round's body today and is not recused from its item. */
+    Permission chairsToday(Round round) {
         boolean chairs = chaired.obtain().contains(round.item().body());
-        return worked(
-                round,
-                Permission.granted()
-                        .unless(!chairs, () -> new NotAllowed("problem.not-the-chair"))
-                        .unless(chairs && isRecused(round), () -> new NotAllowed("problem.recused")));
+        return Permission.granted()
+                .unless(!chairs, () -> new NotAllowed("problem.not-the-chair"))
+                .unless(chairs && isRecused(round), () -> new NotAllowed("problem.recused"));
     }
 
     /** Votes rest while the initiative is on hold, and end with it. */

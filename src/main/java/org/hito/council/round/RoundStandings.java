@@ -7,14 +7,17 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.council.item.Successions;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.Ids;
 import org.springframework.stereotype.Component;
 
-/** Tells what the acting person is to rounds. */
+/** Loads the current user's relation to rounds, and the subject of commands on a round. */
 @Component
-public class RoundStandings {
+public class RoundStandings implements SubjectLoader<RoundContext> {
 
     private final RoundAccess access;
     private final Successions successions;
@@ -57,5 +60,25 @@ public class RoundStandings {
                         .collect(Collectors.toSet())),
                 () -> successions.of(items),
                 access::audits);
+    }
+
+    @Override
+    public RoundContext find(Target target) {
+        return context(access.visible(Ids.of(target.text("id"))));
+    }
+
+    /** Commands on one round wait for each other. */
+    @Override
+    public RoundContext lock(Target target) {
+        return context(access.lock(Ids.of(target.text("id"))));
+    }
+
+    @Override
+    public String page(RoundContext context) {
+        return "/rounds/" + context.round().id();
+    }
+
+    public RoundContext context(Round round) {
+        return new RoundContext(round, of(round));
     }
 }

@@ -1,29 +1,35 @@
 package org.hito.council.round;
 
-import java.util.Set;
+import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.Redirect;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
-/** The chair rules on a claimed recusal, with reasons; upheld, the seat leaves the bases as if it had been declared. */
-@Component
-public class RuleOnRecusal implements RoundAct {
+/** The chair rules on a claimed conflict of interest, with reasons. An upheld claim has the effect of a declared recusal. */
+@CommandRoute(
+        name = "rule-on-recusal",
+        summary = "Uphold or dismiss a claimed conflict of interest",
+        page = "/rounds/{id}/recusals/{claim}/ruling",
+        operation = "recusal_rule",
+        notice = "council.claim.dismissed")
+public class RuleOnRecusal implements InputCommand<RuleOnRecusal.ClaimOnRound, SentRuling, None>, SubjectLoader<RuleOnRecusal.ClaimOnRound> {
 
-    private final RoundAccess access;
     private final RoundWriter writer;
     private final SeatDone seatDone;
     private final CouncilTrail trail;
     private final RoundStandings standings;
 
-    RuleOnRecusal(
-            RoundAccess access, RoundWriter writer, SeatDone seatDone, CouncilTrail trail, RoundStandings standings) {
-        this.access = access;
+    RuleOnRecusal(RoundWriter writer, SeatDone seatDone, CouncilTrail trail, RoundStandings standings) {
         this.writer = writer;
         this.seatDone = seatDone;
         this.trail = trail;
@@ -32,46 +38,58 @@ public class RuleOnRecusal implements RoundAct {
 
     private record Claimed(RollSeat seat, RecusalClaim claim) {}
 
-    @Override
-    public String name() {
-        return "rule";
+    /** @param claim the id from the path, which need not be a claim of this round */
+    public record ClaimOnRound(RoundContext context, UUID claim) {
+
+        private Optional<Claimed> find() {
+            return context.round().roll().stream()
+                    .flatMap(seat -> seat.claims().stream().map(it -> new Claimed(seat, it)))
+                    .filter(it -> it.claim().id().equals(claim))
+                    .findFirst();
+        }
     }
 
     @Override
-    public Permission permission(Round round, RoundStanding reader) {
-        return Permission.granted().unless(on(round, reader).isEmpty(), () -> new NotAllowed("problem.not-the-one-who-rules"));
+    public ClaimOnRound find(Target target) {
+        return new ClaimOnRound(standings.find(target), Ids.of(target.text("claim")));
     }
 
     @Override
-    public Set<UUID> on(Round round, RoundStanding reader) {
-        return claims(round)
-                .filter(it -> ruling(it, round, reader).isGranted())
-                .map(it -> it.claim().id())
-                .collect(Collectors.toSet());
+    public ClaimOnRound lock(Target target) {
+        return new ClaimOnRound(standings.lock(target), Ids.of(target.text("claim")));
     }
 
-    private static Permission ruling(Claimed it, Round round, RoundStanding reader) {
-        boolean rules = Rulers.on(round, it.seat(), it.claim().claimedBy())
-                .filter(reader.person()::equals)
-                .isPresent();
-        return (rules ? reader.asVoter(round) : Permission.granted())
-                .unless(!rules, () -> new NotAllowed("problem.not-the-one-who-rules"))
-                .unless(!it.claim().open() || it.seat().recused(), () -> StateMoved.slip("problem.claim-ruled"));
+    @Override
+    public String page(ClaimOnRound subject) {
+        return standings.page(subject.context());
     }
 
-    private static Stream<Claimed> claims(Round round) {
-        return round.roll().stream().flatMap(seat -> seat.claims().stream().map(claim -> new Claimed(seat, claim)));
+    @Override
+    public Permission permission(ClaimOnRound subject) {
+        RoundContext context = subject.context();
+        Optional<Claimed> forAnother = subject.find()
+                .filter(it -> !Rulers.on(context.round(), it.seat(), it.claim().claimedBy())
+                        .equals(Optional.of(context.reader().person())));
+        return Permission.granted().unless(forAnother.isPresent(), () -> new NotAllowed("problem.not-the-one-who-rules"));
     }
 
-    @Transactional
-    public void execute(UUID id, UUID claimId, boolean upheld, String reasons) {
-        Round round = access.lock(id);
-        RoundStanding reader = standings.of(round);
-        Claimed claimed = claims(round)
-                .filter(it -> it.claim().id().equals(claimId))
-                .findFirst()
-                .orElseThrow(() -> new NotFound("problem.claim-not-found"));
-        ruling(claimed, round, reader).require();
+    @Override
+    public Permission precondition(ClaimOnRound subject) {
+        return subject.find()
+                .map(it -> subject.context()
+                        .whileVoting()
+                        .unless(!it.claim().open() || it.seat().recused(), () -> StateMoved.slip("problem.claim-ruled")))
+                .orElseGet(() -> Permission.granted().unless(true, () -> new NotFound("problem.claim-not-found")));
+    }
+
+    @Override
+    public None execute(ClaimOnRound subject, SentRuling input, InputCheck check) {
+        boolean upheld = check.choice("ruling", input.ruling(), SentRuling.Choice.values()) == SentRuling.Choice.UPHELD;
+        String reasons = check.grounds(input.grounds());
+        check.validate();
+        Round round = subject.context().round();
+        RoundStanding reader = subject.context().reader();
+        Claimed claimed = subject.find().orElseThrow();
         RecusalClaim.Ruling ruling = new RecusalClaim.Ruling(upheld, reader.person(), reasons, reader.now());
         RecusalClaim claim = claimed.claim().ruled(ruling);
         RollSeat seat = round.put(claimed.seat().ruled(claim));
@@ -85,5 +103,11 @@ public class RuleOnRecusal implements RoundAct {
         if (upheld) {
             seatDone.afterRecusal(round, seat, reader.now());
         }
+        return None.NONE;
+    }
+
+    @Override
+    public Redirect redirect(ClaimOnRound subject, None result, Redirect standard) {
+        return subject.find().orElseThrow().seat().recused() ? standard.notice("council.claim.upheld") : standard;
     }
 }

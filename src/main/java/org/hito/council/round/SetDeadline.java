@@ -3,7 +3,12 @@ package org.hito.council.round;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalTime;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
 import org.hito.council.rule.CouncilRule;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
@@ -11,20 +16,25 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.WorkingDays;
 import org.hito.platform.web.Moments;
-import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * The chair says on which day and at which hour a written vote closes: never on the same day, so that nobody is taken by surprise, and
- * no later than the rule lets it stay open.
+ * The chair sets the date and time at which a written vote closes. It is never today, so that nobody is taken by surprise, and no
+ * later than the body's rule allows.
  */
-@Component
-public class SetDeadline implements RoundAct {
+@CommandRoute(
+        name = "set-deadline",
+        summary = "Set when a written vote closes, from tomorrow to the last day that the rule allows",
+        page = "/rounds/{id}/deadline",
+        operation = "deadline_set",
+        optionalBody = true,
+        may = "deadline",
+        notice = "council.deadline.set",
+        errors = CommandRoute.Errors.ALL)
+public class SetDeadline implements InputCommand<RoundContext, SentDeadline, None> {
 
     private final RoundTable rounds;
-    private final RoundAccess access;
-    private final RoundStandings standings;
     private final RoundWriter writer;
     private final RoundToken token;
     private final CouncilTrail trail;
@@ -33,20 +43,8 @@ public class SetDeadline implements RoundAct {
     private final Moments moments;
     private final Clock clock;
 
-    SetDeadline(
-            RoundTable rounds,
-            RoundAccess access,
-            RoundStandings standings,
-            RoundWriter writer,
-            RoundToken token,
-            CouncilTrail trail,
-            CommunityCalendar calendar,
-            WorkingDays days,
-            Moments moments,
-            Clock clock) {
+    SetDeadline(RoundTable rounds, RoundWriter writer, RoundToken token, CouncilTrail trail, CommunityCalendar calendar, WorkingDays days, Moments moments, Clock clock) {
         this.rounds = rounds;
-        this.access = access;
-        this.standings = standings;
         this.writer = writer;
         this.token = token;
         this.trail = trail;
@@ -57,23 +55,27 @@ public class SetDeadline implements RoundAct {
     }
 
     @Override
-    public String name() {
-        return "deadline";
+    public Permission permission(RoundContext context) {
+        return context.asChair();
     }
 
     @Override
-    public Permission permission(Round round, RoundStanding reader) {
-        return reader.asChair(round)
-                .unless(round.isOver(reader.now()), () -> new StateMoved("problem.round-over"))
+    public Permission precondition(RoundContext context) {
+        Round round = context.round();
+        return context.whileOpen()
+                .unless(round.isOver(context.reader().now()), () -> new StateMoved("problem.round-over"))
                 .unless(round.call().inSession(), () -> new StateMoved("problem.round-at-session"));
     }
 
-    @Transactional
-    public void execute(UUID id, Instant deadline) {
-        Round round = access.lock(id);
-        RoundStanding reader = standings.of(round);
-        permission(round, reader).and(within(round, deadline, reader.now())).require();
-        move(round, deadline);
+    @Override
+    public None execute(RoundContext context, SentDeadline input, InputCheck check) {
+        LocalDate day = check.day("date", input.date());
+        LocalTime time = check.optionalTime("time", input.time(), "17:00");
+        check.validate();
+        Instant deadline = time == null ? calendar.endOf(day) : calendar.at(day, time);
+        within(context.round(), deadline, context.reader().now()).require();
+        move(context.round(), deadline);
+        return None.NONE;
     }
 
     /** For what a session leaves to a written vote: whoever leaves it out, and was asked for leave to, says until when. */

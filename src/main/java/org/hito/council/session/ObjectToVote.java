@@ -1,48 +1,70 @@
 package org.hito.council.session;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.command.ApiView;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
 import org.hito.council.round.CouncilTrail;
 import org.hito.council.round.PhonedVotes;
 import org.hito.council.round.PhonedVotes.PhonedVote;
 import org.hito.council.round.Round;
-import org.hito.council.round.RoundAccess;
+import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundStanding;
-import org.hito.council.round.RoundStandings;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
-/** A member says that a vote by phone was written down wrongly: it does not count. An own ballot takes its place in any case. */
-@Component
-public class ObjectToVote {
+/** A member objects that their vote by phone was recorded wrongly, so that it does not count. */
+@CommandRoute(
+        name = "object-to-vote",
+        summary = "Object to how your vote by phone was recorded",
+        page = "/rounds/{id}/phoned-votes/objection",
+        operation = "phone_object",
+        optionalBody = true,
+        notice = "council.phone.objected")
+public class ObjectToVote implements InputCommand<RoundContext, SentVote, None>, ApiView<RoundContext, List<PhonedVotesOfRound.Phoned>> {
 
-    private final RoundAccess access;
-    private final RoundStandings standings;
     private final PhonedVotes votes;
     private final CouncilTrail trail;
+    private final PhonedVotesOfRound phoned;
 
-    ObjectToVote(RoundAccess access, RoundStandings standings, PhonedVotes votes, CouncilTrail trail) {
-        this.access = access;
-        this.standings = standings;
+    ObjectToVote(PhonedVotes votes, CouncilTrail trail, PhonedVotesOfRound phoned) {
         this.votes = votes;
         this.trail = trail;
+        this.phoned = phoned;
     }
 
-    Permission permission(Round round, RoundStanding reader) {
-        return reader.asVoter(round)
-                .unless(mine(round, reader.person()).isEmpty(), () -> new StateMoved("problem.no-phoned-vote"));
+    @Override
+    public Permission permission(RoundContext context) {
+        return context.asVoter();
     }
 
-    @Transactional
-    public void execute(UUID id, String objection) {
-        Round round = access.lock(id);
-        RoundStanding reader = standings.of(round);
-        permission(round, reader).require();
+    @Override
+    public Permission precondition(RoundContext context) {
+        return context.whileVoting()
+                .unless(
+                        mine(context.round(), context.reader().person()).isEmpty(),
+                        () -> new StateMoved("problem.no-phoned-vote"));
+    }
+
+    @Override
+    public None execute(RoundContext context, SentVote input, InputCheck check) {
+        String objection = check.grounds(input.grounds());
+        check.validate();
+        Round round = context.round();
+        RoundStanding reader = context.reader();
         PhonedVote vote = mine(round, reader.person()).orElseThrow();
-        votes.object(id, vote.seat(), objection, reader.now());
+        votes.object(round.id(), vote.seat(), objection, reader.now());
         trail.phone(round, round.seatFor(reader.person()).orElseThrow(), "council.vote-phoned-objected", objection);
+        return None.NONE;
+    }
+
+    @Override
+    public List<PhonedVotesOfRound.Phoned> view(RoundContext context) {
+        return phoned.of(context.round().id());
     }
 
     private Optional<PhonedVote> mine(Round round, UUID person) {

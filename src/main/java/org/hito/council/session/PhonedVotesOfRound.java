@@ -7,10 +7,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.command.Commands;
 import org.hito.council.round.PhonedVotes;
 import org.hito.council.round.PhonedVotes.PhonedVote;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
+import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundStanding;
 import org.hito.council.round.RoundStandings;
 import org.hito.council.rule.Vote;
@@ -41,16 +43,15 @@ public class PhonedVotesOfRound {
     private final PhonedVotes votes;
     private final RoundAccess access;
     private final RoundStandings standings;
-    private final ObjectToVote object;
     private final People people;
+    private final Commands commands;
 
-    PhonedVotesOfRound(
-            PhonedVotes votes, RoundAccess access, RoundStandings standings, ObjectToVote object, People people) {
+    PhonedVotesOfRound(PhonedVotes votes, RoundAccess access, RoundStandings standings, People people, Commands commands) {
         this.votes = votes;
         this.access = access;
         this.standings = standings;
-        this.object = object;
         this.people = people;
+        this.commands = commands;
     }
 
     /** While the round is open; then they are ballots, or nothing. */
@@ -87,7 +88,7 @@ public class PhonedVotesOfRound {
                 name(vote.writtenBy(), names),
                 vote.at(),
                 vote.objection() != null,
-                mine && object.permission(round, reader).isGranted() ? List.of("object") : List.of());
+                mine && commands.permits(ObjectToVote.class, new RoundContext(round, reader)) ? List.of("object") : List.of());
     }
 
     private static String name(UUID person, Map<UUID, PersonView> names) {

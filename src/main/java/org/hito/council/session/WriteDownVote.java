@@ -1,73 +1,128 @@
 package org.hito.council.session;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.command.ApiView;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
 import org.hito.council.round.CouncilTrail;
 import org.hito.council.round.PhonedVotes;
 import org.hito.council.round.PhonedVotes.PhonedVote;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
-import org.hito.council.round.RoundAct;
+import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundStanding;
-import org.hito.council.round.RoundStandings;
 import org.hito.council.rule.Vote;
+import org.hito.form.FieldError;
+import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
-/** A secretary of what the body decides writes down what a member said by phone; the member is told and may object. */
-@Component
-public class WriteDownVote implements RoundAct {
+/**
+ * A secretary records a vote that a member gave by phone. The member is notified. The vote counts when the round closes, unless
+ * the member objects or casts a ballot.
+ */
+@CommandRoute(
+        name = "write-down-vote",
+        summary = "Record a vote that a member gave by phone",
+        page = "/rounds/{id}/phoned-votes",
+        operation = "phone_write",
+        optionalBody = true,
+        may = "phone",
+        notice = "council.phone.written")
+public class WriteDownVote implements InputCommand<RoundContext, SentVote, None>, ApiView<RoundContext, List<PhonedVotesOfRound.Phoned>> {
 
     static final String TOLD = "council.vote-phoned";
 
+    /** Conditions cannot be given by phone, because the member must word them. */
+    private static final Vote[] BY_PHONE = {Vote.APPROVE, Vote.RETURN, Vote.REJECT, Vote.ABSTAIN};
+
     private final RoundAccess access;
-    private final RoundStandings standings;
     private final SessionAccess sessions;
     private final PhonedVotes votes;
     private final CouncilTrail trail;
     private final Notices notices;
+    private final PhonedVotesOfRound phoned;
 
-    WriteDownVote(
-            RoundAccess access,
-            RoundStandings standings,
-            SessionAccess sessions,
-            PhonedVotes votes,
-            CouncilTrail trail,
-            Notices notices) {
+    WriteDownVote(RoundAccess access, SessionAccess sessions, PhonedVotes votes, CouncilTrail trail, Notices notices, PhonedVotesOfRound phoned) {
         this.access = access;
-        this.standings = standings;
         this.sessions = sessions;
         this.votes = votes;
         this.trail = trail;
         this.notices = notices;
+        this.phoned = phoned;
     }
 
+    /** Somebody who votes in the round may not record the votes of others. */
     @Override
-    public String name() {
-        return "phone";
-    }
-
-    /** Whoever votes writes down no vote of others. */
-    @Override
-    public Permission permission(Round round, RoundStanding reader) {
-        boolean asked =
-                round.open() && !round.call().inSession() && !reader.now().isAfter(round.deadline());
+    public Permission permission(RoundContext context) {
         return Permission.granted()
-                .unless(!asked, () -> new StateMoved("problem.round-closed"))
-                .unless(asked && !keeps(round, reader.person()), () -> new NotAllowed("problem.secretary-writes-votes"))
+                .unless(
+                        isOpenInWriting(context) && !keeps(context.round(), context.reader().person()),
+                        () -> new NotAllowed("problem.secretary-writes-votes"));
+    }
+
+    @Override
+    public Permission precondition(RoundContext context) {
+        Round round = context.round();
+        return Permission.granted()
+                .unless(!isOpenInWriting(context), () -> new StateMoved("problem.round-closed"))
                 .unless(round.item().choice() != null, () -> new StateMoved("problem.choice-by-hand"))
                 .unless(round.secret(), () -> new StateMoved("problem.secret-vote"))
                 .unless(free(round).isEmpty(), () -> new StateMoved("problem.seat-does-not-vote"));
+    }
+
+    @Override
+    public None execute(RoundContext context, SentVote input, InputCheck check) {
+        String seat = check.text("seat", input.seat(), 36);
+        Vote vote = check.choice("vote", input.vote(), BY_PHONE);
+        String grounds = check.optionalGrounds(input.grounds());
+        check.between(
+                Set.of("seat", "vote", "grounds"),
+                () -> vote.needsGrounds() && grounds == null ? List.of(FieldError.of("grounds", "required")) : List.of());
+        check.validate();
+        write(context.round(), context.reader(), Ids.of(seat, "problem.seat-not-found"), vote, grounds);
+        return None.NONE;
+    }
+
+    @Override
+    public List<PhonedVotesOfRound.Phoned> view(RoundContext context) {
+        return phoned.of(context.round().id());
+    }
+
+    private void write(Round round, RoundStanding reader, UUID seatId, Vote vote, @Nullable String grounds) {
+        RollSeat seat = round.roll().stream()
+                .filter(it -> it.seat().equals(seatId))
+                .findFirst()
+                .orElseThrow(() -> new NotFound("problem.seat-not-found"));
+        if (!free(round).contains(seatId)) {
+            throw new StateMoved(seat.voted() ? "problem.seat-has-voted" : "problem.seat-does-not-vote");
+        }
+        UUID holder = Objects.requireNonNull(seat.holder());
+        votes.put(round.id(), new PhonedVote(seatId, holder, vote, grounds, reader.person(), reader.now(), null));
+        trail.phone(round, seat, TOLD, null);
+        notices.putLatest(
+                Set.of(Notices.key("owner", holder)),
+                TOLD,
+                Map.of("title", round.item().title()),
+                "/rounds/" + round.id(),
+                round.deadline());
+    }
+
+    private static boolean isOpenInWriting(RoundContext context) {
+        Round round = context.round();
+        return round.open() && !round.call().inSession() && !context.reader().now().isAfter(round.deadline());
     }
 
     private boolean keeps(Round round, UUID person) {
@@ -82,29 +137,5 @@ public class WriteDownVote implements RoundAct {
                 .filter(it -> it.mayVote() && !it.voted())
                 .map(RollSeat::seat)
                 .collect(Collectors.toSet());
-    }
-
-    /** @param vote any but one with conditions, which a member words alone */
-    @Transactional
-    public void execute(UUID id, UUID seatId, Vote vote, @Nullable String grounds) {
-        Round round = access.lock(id);
-        RoundStanding reader = standings.of(round);
-        permission(round, reader).require();
-        RollSeat seat = round.roll().stream()
-                .filter(it -> it.seat().equals(seatId))
-                .findFirst()
-                .orElseThrow(() -> new NotFound("problem.seat-not-found"));
-        if (!free(round).contains(seatId)) {
-            throw new StateMoved(seat.voted() ? "problem.seat-has-voted" : "problem.seat-does-not-vote");
-        }
-        UUID holder = Objects.requireNonNull(seat.holder());
-        votes.put(id, new PhonedVote(seatId, holder, vote, grounds, reader.person(), reader.now(), null));
-        trail.phone(round, seat, TOLD, null);
-        notices.putLatest(
-                Set.of(Notices.key("owner", holder)),
-                TOLD,
-                Map.of("title", round.item().title()),
-                "/rounds/" + id,
-                round.deadline());
     }
 }

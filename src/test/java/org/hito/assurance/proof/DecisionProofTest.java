@@ -8,15 +8,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import org.hito.assurance.proof.UnpackedProof.Verdict;
-import org.hito.council.round.ClaimRecusal;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.round.CouncilScene.Before;
-import org.hito.council.round.RuleOnRecusal;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.platform.Sha256;
 import org.hito.testing.As;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,10 +37,7 @@ class DecisionProofTest {
     CouncilScene councils;
 
     @Autowired
-    ClaimRecusal claimRecusal;
-
-    @Autowired
-    RuleOnRecusal ruleOnRecusal;
+    CouncilCommands councilCommands;
 
     @Autowired
     JdbcTemplate jdbc;
@@ -157,8 +153,8 @@ class DecisionProofTest {
         UUID asked = councils.last(council).id();
         UUID claim = councils.as(
                 council.members().get(1),
-                () -> claimRecusal.execute(asked, council.seats().get(2), "Su firma vende el terreno"));
-        councils.run(council.chair(), () -> ruleOnRecusal.execute(asked, claim, true, "He visto la oferta"));
+                () -> councilCommands.claim(asked, council.seats().get(2), "Su firma vende el terreno"));
+        councils.run(council.chair(), () -> councilCommands.rule(asked, claim, true, "He visto la oferta"));
         for (int voter : List.of(0, 1)) {
             councils.vote(council, voter, Vote.APPROVE);
         }

@@ -8,12 +8,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.item.Successions;
-import org.hito.council.round.AdjournRound;
-import org.hito.council.round.CloseRound;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.round.CouncilScene.Before;
-import org.hito.council.round.ReopenDecision;
-import org.hito.council.round.ResumeRound;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.HeadCount;
 import org.hito.council.rule.Outcome;
@@ -27,6 +23,7 @@ import org.hito.platform.MovableClock;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.StateMoved;
 import org.hito.testing.Community;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -44,31 +41,13 @@ class RuleVersionTest {
     Community community;
 
     @Autowired
-    ChangeRule changeRule;
-
-    @Autowired
     RuleVersions versions;
 
     @Autowired
     Bodies bodies;
 
     @Autowired
-    AddBody addBody;
-
-    @Autowired
-    AddSeat addSeat;
-
-    @Autowired
-    CloseRound close;
-
-    @Autowired
-    AdjournRound adjourn;
-
-    @Autowired
-    ResumeRound resume;
-
-    @Autowired
-    ReopenDecision reopen;
+    CouncilCommands councils;
 
     @Autowired
     Successions successions;
@@ -84,7 +63,7 @@ class RuleVersionTest {
         Before council = scene.council(3);
         LocalDate today = LocalDate.now(clock.withZone(BOGOTA));
         CouncilRule board = RulePack.COMMERCIAL_CODE_BOARDS.rule();
-        scene.run(council.admin(), () -> changeRule.execute(council.body(), board, today.plusDays(10)));
+        scene.run(council.admin(), () -> councils.changeRule(council.body(), board, today.plusDays(10)));
         assertThat(bodies.get(council.body()).rule()).isEqualTo(CouncilRule.SIMPLE);
         assertThat(bodies.get(council.body()).ruleVersion()).isEqualTo(1);
         clock.moveTo(today.plusDays(10).atTime(0, 1).atZone(BOGOTA).toInstant());
@@ -100,8 +79,8 @@ class RuleVersionTest {
         LocalDate today = LocalDate.now(clock.withZone(BOGOTA));
         CouncilRule strict = new CouncilRule("simple", Share.of("3/4"), Share.HALF, false, 2);
         scene.run(council.admin(), () -> {
-            changeRule.execute(council.body(), RulePack.COMMERCIAL_CODE_BOARDS.rule(), today.plusDays(10));
-            changeRule.execute(council.body(), strict, today.plusDays(2));
+            councils.changeRule(council.body(), RulePack.COMMERCIAL_CODE_BOARDS.rule(), today.plusDays(10));
+            councils.changeRule(council.body(), strict, today.plusDays(2));
         });
         clock.moveTo(today.plusDays(12).atStartOfDay(BOGOTA).toInstant());
         assertThat(bodies.get(council.body()).rule()).isEqualTo(strict);
@@ -111,14 +90,14 @@ class RuleVersionTest {
     void the_same_rule_again_makes_no_version_and_a_past_day_none_either() {
         Before council = scene.council(3);
         LocalDate today = LocalDate.now(clock.withZone(BOGOTA));
-        scene.run(council.admin(), () -> changeRule.execute(council.body(), CouncilRule.SIMPLE));
+        scene.run(council.admin(), () -> councils.changeRule(council.body(), CouncilRule.SIMPLE));
         assertThat(versions.of(council.body())).hasSize(1);
         assertThatThrownBy(() -> scene.run(
                         council.admin(),
-                        () -> changeRule.execute(council.body(), Rules.withSubstitutes(), today.minusDays(3))))
+                        () -> councils.changeRule(council.body(), Rules.withSubstitutes(), today.minusDays(3))))
                 .isInstanceOf(BadInput.class);
         for (UUID other : List.of(council.chair(), council.director(), scene.person("auditor", "AUDITOR"))) {
-            assertThatThrownBy(() -> scene.run(other, () -> changeRule.execute(council.body(), CouncilRule.SIMPLE)))
+            assertThatThrownBy(() -> scene.run(other, () -> councils.changeRule(council.body(), CouncilRule.SIMPLE)))
                     .isInstanceOf(NotAllowed.class);
         }
     }
@@ -126,7 +105,7 @@ class RuleVersionTest {
     @Test
     void a_round_freezes_the_version_that_held_when_it_opened() {
         Before council = scene.council(3);
-        scene.run(council.admin(), () -> changeRule.execute(council.body(), Rules.withSubstitutes()));
+        scene.run(council.admin(), () -> councils.changeRule(council.body(), Rules.withSubstitutes()));
         assertThat(scene.last(council).ruleVersion()).isEqualTo(1);
         again(council);
         assertThat(scene.last(council).ruleVersion()).isEqualTo(2);
@@ -140,8 +119,8 @@ class RuleVersionTest {
         scene.vote(council, 1, Vote.APPROVE);
         again(council);
         assertThat(scene.last(council).call().second()).isTrue();
-        scene.run(council.chair(), () -> adjourn.execute(scene.last(council).id(), "Falta un estudio", null));
-        scene.run(council.chair(), () -> resume.execute(scene.last(council).id()));
+        scene.run(council.chair(), () -> councils.adjourn(scene.last(council).id(), "Falta un estudio", null));
+        scene.run(council.chair(), () -> councils.resume(scene.last(council).id()));
         assertThat(scene.last(council).call().second()).isTrue();
         scene.vote(council, 1, Vote.APPROVE);
         again(council);
@@ -151,8 +130,8 @@ class RuleVersionTest {
     @Test
     void an_adjourned_first_call_stays_a_first_call() {
         Before council = scene.council(3);
-        scene.run(council.chair(), () -> adjourn.execute(scene.last(council).id(), "Falta un estudio", null));
-        scene.run(council.chair(), () -> resume.execute(scene.last(council).id()));
+        scene.run(council.chair(), () -> councils.adjourn(scene.last(council).id(), "Falta un estudio", null));
+        scene.run(council.chair(), () -> councils.resume(scene.last(council).id()));
         assertThat(scene.last(council).call().second()).isFalse();
     }
 
@@ -161,18 +140,18 @@ class RuleVersionTest {
         Before council = scene.council(3);
         UUID item = scene.strategic(council, "Sede de la feria " + UUID.randomUUID());
         UUID first = scene.last(item).id();
-        assertThatThrownBy(() -> scene.run(council.chair(), () -> reopen.execute(first, "Cambió el costo")))
+        assertThatThrownBy(() -> scene.run(council.chair(), () -> councils.reopen(first, "Cambió el costo")))
                 .isInstanceOf(StateMoved.class);
         decide(council, item);
-        assertThatThrownBy(() -> scene.run(council.members().get(1), () -> reopen.execute(first, "Cambió el costo")))
+        assertThatThrownBy(() -> scene.run(council.members().get(1), () -> councils.reopen(first, "Cambió el costo")))
                 .isInstanceOf(NotAllowed.class);
-        UUID again = scene.as(council.chair(), () -> reopen.execute(first, "Cambió el costo"));
+        UUID again = scene.as(council.chair(), () -> councils.reopen(first, "Cambió el costo"));
         assertThat(scene.last(again).open()).isTrue();
         assertThat(scene.last(item).end().outcome()).isEqualTo(Outcome.APPROVED);
         Successions.Links links = successions.of(List.of(item, again));
         assertThat(links.later().get(item).item()).isEqualTo(again);
         assertThat(links.earlier().get(again).round()).isEqualTo(first);
-        assertThatThrownBy(() -> scene.run(council.chair(), () -> reopen.execute(first, "Otra vez")))
+        assertThatThrownBy(() -> scene.run(council.chair(), () -> councils.reopen(first, "Otra vez")))
                 .isInstanceOf(StateMoved.class);
     }
 
@@ -182,7 +161,7 @@ class RuleVersionTest {
         scene.vote(council, 0, Vote.APPROVE);
         assertThatThrownBy(() -> scene.run(
                         council.chair(),
-                        () -> reopen.execute(scene.last(council).id(), "Otra vez")))
+                        () -> councils.reopen(scene.last(council).id(), "Otra vez")))
                 .isInstanceOf(StateMoved.class);
     }
 
@@ -203,12 +182,12 @@ class RuleVersionTest {
         for (int seat = 1; seat <= 9; seat++) {
             String firm = "Empresa " + seat;
             community.takesPart(council.initiative(), firm, ActorKind.FIRM);
-            scene.as(council.admin(), () -> addSeat.execute(advisers, Position.MEMBER, firm, Sector.PRIVATE));
+            scene.as(council.admin(), () -> councils.addSeat(advisers, Position.MEMBER, firm, Sector.PRIVATE));
         }
         community.takesPart(council.initiative(), "Empresa 10", ActorKind.FIRM);
         assertThatThrownBy(() -> scene.as(
                         council.admin(),
-                        () -> addSeat.execute(advisers, Position.MEMBER, "Empresa 10", Sector.PRIVATE)))
+                        () -> councils.addSeat(advisers, Position.MEMBER, "Empresa 10", Sector.PRIVATE)))
                 .isInstanceOf(StateMoved.class)
                 .hasMessageContaining("problem.nine-advisers");
     }
@@ -216,8 +195,8 @@ class RuleVersionTest {
     private UUID body(Before council, BodyKind kind) {
         return scene.as(
                 council.admin(),
-                () -> addBody.execute(
-                        kind, kind + " " + UUID.randomUUID(), CouncilRule.SIMPLE, council.initiative(), false));
+                () -> councils.addBody(
+                        kind, kind + " " + UUID.randomUUID(), CouncilRule.SIMPLE, council.initiative()));
     }
 
     private void decide(Before council, UUID item) {
@@ -229,6 +208,6 @@ class RuleVersionTest {
     }
 
     private void again(Before council) {
-        scene.run(council.chair(), () -> close.byChair(scene.last(council).id(), null));
+        scene.run(council.chair(), () -> councils.close(scene.last(council).id(), null));
     }
 }

@@ -10,10 +10,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.round.CastBallot;
-import org.hito.council.round.CloseRound;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.round.CouncilScene.Before;
-import org.hito.council.round.Recuse;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.rule.CouncilRule;
@@ -25,6 +23,7 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;
 import org.hito.testing.Community;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.task.MyTasks;
 import org.junit.jupiter.api.Test;
@@ -43,31 +42,13 @@ class SubstituteTest {
     Community community;
 
     @Autowired
-    GiveSubstitute giveSubstitute;
-
-    @Autowired
-    VacateSeat vacateSeat;
-
-    @Autowired
     Clock clock;
-
-    @Autowired
-    GiveSeat giveSeat;
-
-    @Autowired
-    AddBody addBody;
-
-    @Autowired
-    AddSeat addSeat;
 
     @Autowired
     CastBallot castBallot;
 
     @Autowired
-    Recuse recuse;
-
-    @Autowired
-    CloseRound close;
+    CouncilCommands councils;
 
     @Autowired
     RoundAccess access;
@@ -102,15 +83,15 @@ class SubstituteTest {
         Before council = scene.council(3);
         UUID seat = council.seats().get(1);
         UUID next = scene.person("siguiente", null);
-        scene.run(council.admin(), () -> giveSeat.execute(seat, next, LocalDate.of(2024, 1, 1)));
+        scene.run(council.admin(), () -> councils.giveSeat(seat, next, LocalDate.of(2024, 1, 1)));
         UUID later = scene.person("tercera", null);
 
         assertThatThrownBy(() ->
-                        scene.run(council.admin(), () -> giveSeat.execute(seat, later, LocalDate.of(2023, 12, 31))))
+                        scene.run(council.admin(), () -> councils.giveSeat(seat, later, LocalDate.of(2023, 12, 31))))
                 .isInstanceOf(StateMoved.class);
 
         assertThat(bodies.seats(council.body()).get(1).holder()).isEqualTo(next);
-        scene.run(council.admin(), () -> giveSeat.execute(seat, later, LocalDate.of(2024, 1, 1)));
+        scene.run(council.admin(), () -> councils.giveSeat(seat, later, LocalDate.of(2024, 1, 1)));
         assertThat(bodies.seats(council.body()).get(1).holder()).isEqualTo(later);
     }
 
@@ -118,10 +99,10 @@ class SubstituteTest {
     void a_recused_member_does_not_come_back_as_the_substitute_of_another() {
         Before council = scene.council(4, Rules.withSubstitutes(), List.of());
         UUID recused = council.members().get(3);
-        scene.run(recused, () -> recuse.execute(scene.last(council).id(), "Mi empresa se beneficia"));
+        scene.run(recused, () -> councils.recuse(scene.last(council).id(), "Mi empresa se beneficia"));
         scene.run(council.admin(), () -> {
-            vacateSeat.execute(council.seats().get(3));
-            giveSubstitute.execute(
+            councils.vacate(council.seats().get(3));
+            councils.giveSubstitute(
                     council.seats().get(1), recused, LocalDate.now(clock.withZone(ZoneId.of("America/Bogota"))), null);
         });
         again(council);
@@ -155,12 +136,12 @@ class SubstituteTest {
         UUID ofMember = substitute(council, 1);
         again(council);
         UUID round = scene.last(council).id();
-        assertThatThrownBy(() -> scene.run(ofMember, () -> recuse.execute(round, "Impedimento")))
+        assertThatThrownBy(() -> scene.run(ofMember, () -> councils.recuse(round, "Impedimento")))
                 .isInstanceOf(NotAllowed.class);
-        assertThatThrownBy(() -> scene.run(ofChair, () -> close.byChair(round, null)))
+        assertThatThrownBy(() -> scene.run(ofChair, () -> councils.close(round, null)))
                 .isInstanceOf(NotAllowed.class);
         scene.run(ofMember, () -> access.papersMustBeOpen(council.item()));
-        scene.run(council.members().get(1), () -> recuse.execute(round, "Mi empresa se beneficia"));
+        scene.run(council.members().get(1), () -> councils.recuse(round, "Mi empresa se beneficia"));
         assertThatThrownBy(() -> scene.run(ofMember, () -> access.papersMustBeOpen(council.item())))
                 .isInstanceOf(NotAllowed.class);
         assertThatThrownBy(() -> scene.run(ofMember, () -> castBallot.execute(round, said(Vote.APPROVE))))
@@ -182,15 +163,15 @@ class SubstituteTest {
         Before council = scene.council(3, Rules.withSubstitutes(), List.of());
         UUID seat = council.seats().get(1);
         UUID past = scene.person("past", null);
-        scene.run(council.admin(), () -> giveSubstitute.execute(seat, past, SINCE, SINCE.plusDays(30)));
+        scene.run(council.admin(), () -> councils.giveSubstitute(seat, past, SINCE, SINCE.plusDays(30)));
         assertThat(bodies.seats(council.body()).get(1).substitute()).isNull();
         assertThat(bodies.seatsOf(past)).isEmpty();
         UUID now = substitute(council, 1);
         assertThat(bodies.seatsOf(now)).singleElement().satisfies(held -> assertThat(held.position())
                 .isEqualTo("SUBSTITUTE"));
-        scene.run(council.admin(), () -> giveSubstitute.end(seat));
+        scene.run(council.admin(), () -> councils.endSubstitute(seat));
         assertThat(bodies.seatsOf(now)).isEmpty();
-        assertThatThrownBy(() -> scene.run(council.admin(), () -> giveSubstitute.end(seat)))
+        assertThatThrownBy(() -> scene.run(council.admin(), () -> councils.endSubstitute(seat)))
                 .isInstanceOf(StateMoved.class);
     }
 
@@ -200,30 +181,28 @@ class SubstituteTest {
         UUID person = scene.person("suplente", null);
         assertThatThrownBy(() -> scene.run(
                         council.admin(),
-                        () -> giveSubstitute.execute(council.seats().get(1), person, SINCE, null)))
+                        () -> councils.giveSubstitute(council.seats().get(1), person, SINCE, null)))
                 .isInstanceOf(StateMoved.class);
         assertThatThrownBy(() -> scene.run(
                         council.admin(),
-                        () -> addBody.execute(
+                        () -> councils.addBody(
                                 BodyKind.ADVISORY_COUNCIL,
                                 "Asesores " + UUID.randomUUID(),
                                 Rules.withSubstitutes(),
-                                council.initiative(),
-                                false)))
+                                council.initiative())))
                 .isInstanceOf(BadInput.class)
                 .hasMessageContaining("problem.advisers-in-person");
         UUID advisers = scene.as(
                 council.admin(),
-                () -> addBody.execute(
+                () -> councils.addBody(
                         BodyKind.ADVISORY_COUNCIL,
                         "Asesores " + UUID.randomUUID(),
                         CouncilRule.SIMPLE,
-                        council.initiative(),
-                        false));
+                        council.initiative()));
         community.takesPart(council.initiative(), "Empresa", ActorKind.FIRM);
         UUID seat =
-                scene.as(council.admin(), () -> addSeat.execute(advisers, Position.CHAIR, "Empresa", Sector.PRIVATE));
-        assertThatThrownBy(() -> scene.run(council.admin(), () -> giveSubstitute.execute(seat, person, SINCE, null)))
+                scene.as(council.admin(), () -> councils.addSeat(advisers, Position.CHAIR, "Empresa", Sector.PRIVATE));
+        assertThatThrownBy(() -> scene.run(council.admin(), () -> councils.giveSubstitute(seat, person, SINCE, null)))
                 .isInstanceOf(StateMoved.class);
     }
 
@@ -232,31 +211,31 @@ class SubstituteTest {
         Before council = scene.council(3, Rules.withSubstitutes(), List.of());
         UUID seat = council.seats().get(1);
         UUID holder = council.members().get(2);
-        assertThatThrownBy(() -> scene.run(council.admin(), () -> giveSubstitute.execute(seat, holder, SINCE, null)))
+        assertThatThrownBy(() -> scene.run(council.admin(), () -> councils.giveSubstitute(seat, holder, SINCE, null)))
                 .isInstanceOf(StateMoved.class);
         UUID substitute = substitute(council, 1);
         assertThatThrownBy(() -> scene.run(
                         council.admin(),
-                        () -> giveSubstitute.execute(council.seats().get(2), substitute, SINCE, null)))
+                        () -> councils.giveSubstitute(council.seats().get(2), substitute, SINCE, null)))
                 .isInstanceOf(StateMoved.class);
         assertThatThrownBy(() -> scene.run(
-                        council.admin(), () -> giveSeat.execute(council.seats().get(2), substitute, SINCE)))
+                        council.admin(), () -> councils.giveSeat(council.seats().get(2), substitute, SINCE)))
                 .isInstanceOf(StateMoved.class);
         UUID auditor = scene.person("auditor", "AUDITOR");
-        assertThatThrownBy(() -> scene.run(council.admin(), () -> giveSubstitute.execute(seat, auditor, SINCE, null)))
+        assertThatThrownBy(() -> scene.run(council.admin(), () -> councils.giveSubstitute(seat, auditor, SINCE, null)))
                 .isInstanceOf(StateMoved.class);
         assertThatThrownBy(() -> scene.run(
                         council.admin(),
-                        () -> giveSubstitute.execute(seat, scene.person("x", null), SINCE, SINCE.minusDays(1))))
+                        () -> councils.giveSubstitute(seat, scene.person("x", null), SINCE, SINCE.minusDays(1))))
                 .isInstanceOf(BadInput.class);
         UUID own = scene.person("z", null);
-        scene.run(council.members().get(1), () -> giveSubstitute.execute(seat, own, SINCE, null));
+        scene.run(council.members().get(1), () -> councils.giveSubstitute(seat, own, SINCE, null));
         assertThat(bodies.seats(council.body()).get(1).standsIn(own)).isTrue();
         for (UUID other : List.of(council.chair(), council.director(), auditor)) {
             assertThatThrownBy(() ->
-                            scene.run(other, () -> giveSubstitute.execute(seat, scene.person("y", null), SINCE, null)))
+                            scene.run(other, () -> councils.giveSubstitute(seat, scene.person("y", null), SINCE, null)))
                     .isInstanceOf(NotAllowed.class);
-            assertThatThrownBy(() -> scene.run(other, () -> giveSubstitute.end(seat)))
+            assertThatThrownBy(() -> scene.run(other, () -> councils.endSubstitute(seat)))
                     .isInstanceOf(NotAllowed.class);
         }
     }
@@ -265,7 +244,7 @@ class SubstituteTest {
     void a_submitter_stands_in_for_nobody() {
         Before council = scene.council(3, Rules.withSubstitutes(), List.of());
         scene.run(
-                council.admin(), () -> giveSubstitute.execute(council.seats().get(1), council.director(), SINCE, null));
+                council.admin(), () -> councils.giveSubstitute(council.seats().get(1), council.director(), SINCE, null));
         again(council);
         assertThat(scene.last(council).roll().get(1).substitute()).isNull();
         assertThat(scene.last(council).roll().get(1).mayVote()).isTrue();
@@ -287,12 +266,12 @@ class SubstituteTest {
 
     private UUID substitute(Before council, int seat) {
         UUID person = scene.person("suplente" + seat, null);
-        scene.run(council.admin(), () -> giveSubstitute.execute(council.seats().get(seat), person, SINCE, null));
+        scene.run(council.admin(), () -> councils.giveSubstitute(council.seats().get(seat), person, SINCE, null));
         return person;
     }
 
     /** Lets the round lapse, so that the next one freezes the seats as they are now. */
     private void again(Before council) {
-        scene.run(council.chair(), () -> close.byChair(scene.last(council).id(), null));
+        scene.run(council.chair(), () -> councils.close(scene.last(council).id(), null));
     }
 }

@@ -17,7 +17,6 @@ import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.RuntimeService;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.round.CouncilScene.Before;
-import org.hito.council.round.Recuse;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Rules;
@@ -30,6 +29,7 @@ import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.InitiativeWithdrawn;
 import org.hito.platform.MovableClock;
 import org.hito.platform.NotAllowed;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.task.CompleteTask;
 import org.hito.workflow.task.MyTasks;
@@ -56,7 +56,7 @@ class ConditionLifeTest {
     CouncilScene scene;
 
     @Autowired
-    Recuse recuse;
+    CouncilCommands councils;
 
     @Autowired
     VerifyCondition verify;
@@ -68,13 +68,7 @@ class ConditionLifeTest {
     ConditionList conditions;
 
     @Autowired
-    ExtendCondition extend;
-
-    @Autowired
     WaiveCondition waive;
-
-    @Autowired
-    AskBody ask;
 
     @Autowired
     MovableClock clock;
@@ -258,11 +252,11 @@ class ConditionLifeTest {
     void whoever_was_recused_from_the_item_does_not_vote_on_its_conditions() {
         Before council = scene.council(4);
         UUID recused = council.members().get(3);
-        scene.run(recused, () -> recuse.execute(scene.last(council).id(), "Mi empresa se beneficia"));
+        scene.run(recused, () -> councils.recuse(scene.last(council).id(), "Mi empresa se beneficia"));
         for (int member : List.of(0, 1)) {
             scene.vote(council, member, Vote.APPROVE_WITH_CONDITIONS);
         }
-        UUID item = scene.as(council.director(), () -> ask.execute(only(council).id(), null, "La ley ya no lo pide"));
+        UUID item = scene.as(council.director(), () -> councils.askBody(only(council).id(), null, "La ley ya no lo pide"));
 
         assertThat(scene.last(item).seatOf(recused).orElseThrow().recused()).isTrue();
         assertThat(scene.last(item).item().text()).contains("La ley ya no lo pide");
@@ -281,7 +275,7 @@ class ConditionLifeTest {
     @Test
     void a_recused_chair_neither_changes_nor_verifies_a_condition() {
         Before council = scene.council(4);
-        scene.run(council.chair(), () -> recuse.execute(scene.last(council).id(), "Mi empresa se beneficia"));
+        scene.run(council.chair(), () -> councils.recuse(scene.last(council).id(), "Mi empresa se beneficia"));
         for (int member : List.of(1, 2)) {
             scene.vote(council, member, Vote.APPROVE_WITH_CONDITIONS);
         }
@@ -349,7 +343,7 @@ class ConditionLifeTest {
         clock.moveTo(Instant.parse("2031-04-24T05:00:01Z"));
         fire(set, "BoundaryEvent_DueDateNear");
 
-        scene.run(council.chair(), () -> extend.execute(set.id(), LocalDate.of(2031, 6, 4), "Falta la notaría"));
+        scene.run(council.chair(), () -> councils.extend(set.id(), LocalDate.of(2031, 6, 4), "Falta la notaría"));
 
         assertThat(timer(set, "BoundaryEvent_DueDateNear")).isEqualTo(Instant.parse("2031-05-28T05:00:00Z"));
         clock.moveTo(Instant.parse("2031-05-28T05:00:01Z"));

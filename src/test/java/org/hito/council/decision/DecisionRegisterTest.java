@@ -13,13 +13,9 @@ import java.util.List;
 import java.util.UUID;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.text.PDFTextStripper;
-import org.hito.council.body.GiveSubstitute;
-import org.hito.council.round.CloseRound;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.round.CouncilScene.Before;
 import org.hito.council.round.EndedBy;
-import org.hito.council.round.Recuse;
-import org.hito.council.round.ReopenDecision;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.Rules;
@@ -29,6 +25,7 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.web.Phrases;
 import org.hito.testing.As;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.hito.testing.PdfUa;
 import org.hito.workflow.task.Notices;
@@ -68,16 +65,7 @@ class DecisionRegisterTest {
     RoundAccess access;
 
     @Autowired
-    ReopenDecision reopen;
-
-    @Autowired
-    Recuse recuse;
-
-    @Autowired
-    CloseRound close;
-
-    @Autowired
-    GiveSubstitute giveSubstitute;
+    CouncilCommands councils;
 
     @Autowired
     MovableClock clock;
@@ -185,7 +173,7 @@ class DecisionRegisterTest {
         Before council = decided(3, Vote.APPROVE);
         UUID older = strategic(council, "Sede de la feria");
 
-        UUID item = scene.as(council.chair(), () -> reopen.execute(older, "Cambió el recinto"));
+        UUID item = scene.as(council.chair(), () -> councils.reopen(older, "Cambió el recinto"));
         String open = body(200, council.chair(), get("/api/decisions/" + older), null);
         assertThat(JsonPath.<Object>read(open, "$.supersededBy.outcome")).isNull();
         assertThat(JsonPath.<Boolean>read(open, "$.superseded")).isFalse();
@@ -255,7 +243,7 @@ class DecisionRegisterTest {
         Before council = scene.council(1);
         UUID decision = strategic(council, "Sede de la feria");
         review(200, council.chair(), decision, today().plusDays(1).toString(), "Al mes");
-        UUID again = scene.as(council.chair(), () -> reopen.execute(decision, "Cambió el costo"));
+        UUID again = scene.as(council.chair(), () -> councils.reopen(decision, "Cambió el costo"));
         scene.run(council.chair(), () -> scene.cast(scene.last(again).id(), Vote.APPROVE));
 
         clock.advance(Duration.ofDays(1));
@@ -312,7 +300,7 @@ class DecisionRegisterTest {
     void a_recused_member_finds_the_decision_but_nothing_of_its_papers() {
         Before council = scene.council(4);
         UUID recused = council.members().get(3);
-        scene.run(recused, () -> recuse.execute(scene.last(council).id(), "Mi empresa se beneficia"));
+        scene.run(recused, () -> councils.recuse(scene.last(council).id(), "Mi empresa se beneficia"));
         for (int member = 0; member < 2; member++) {
             scene.vote(council, member, Vote.APPROVE);
         }
@@ -365,10 +353,10 @@ class DecisionRegisterTest {
         UUID substitute = scene.person("substitute", null);
         scene.run(
                 council.admin(),
-                () -> giveSubstitute.execute(council.seats().get(1), substitute, LocalDate.of(2024, 1, 1), null));
+                () -> councils.giveSubstitute(council.seats().get(1), substitute, LocalDate.of(2024, 1, 1), null));
         UUID item = scene.strategic(council, "Con suplente");
         UUID round = scene.last(item).id();
-        scene.run(members.get(4), () -> recuse.execute(round, "Mi empresa se beneficia"));
+        scene.run(members.get(4), () -> councils.recuse(round, "Mi empresa se beneficia"));
         scene.run(substitute, () -> scene.cast(round, Vote.APPROVE));
         scene.run(members.get(2), () -> scene.cast(round, Vote.ABSTAIN));
         scene.run(council.chair(), () -> scene.cast(round, Vote.APPROVE));
@@ -376,7 +364,7 @@ class DecisionRegisterTest {
         scene.vote(council, 0, Vote.APPROVE);
         scene.vote(council, 1, Vote.APPROVE);
         scene.vote(council, 2, Vote.RETURN);
-        scene.run(council.chair(), () -> close.byChair(scene.last(council).id(), "Es urgente"));
+        scene.run(council.chair(), () -> councils.close(scene.last(council).id(), "Es urgente"));
 
         List<MemberRecord> read = scene.as(council.chair(), () -> records.of(council.body()));
 

@@ -10,12 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.council.body.GiveSubstitute;
 import org.hito.council.minutes.MinutesScene.Council;
 import org.hito.council.round.CastBallot;
 import org.hito.council.round.CastBallot.Said;
 import org.hito.council.round.Condition;
-import org.hito.council.round.Recuse;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.council.rule.RulePack;
@@ -30,6 +28,7 @@ import org.hito.council.session.SessionMode;
 import org.hito.council.session.TakeAttendance;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Community;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -51,9 +50,6 @@ class MinutesOfSessionTest {
     MovableClock clock;
 
     @Autowired
-    GiveSubstitute giveSubstitute;
-
-    @Autowired
     ConveneSession convene;
 
     @Autowired
@@ -72,7 +68,7 @@ class MinutesOfSessionTest {
     CloseSession close;
 
     @Autowired
-    Recuse recuse;
+    CouncilCommands councils;
 
     @Autowired
     CastBallot cast;
@@ -102,7 +98,7 @@ class MinutesOfSessionTest {
         UUID substitute = scene.person("Suplente Gómez", null);
         community.run(
                 administrator(),
-                () -> giveSubstitute.execute(council.seats().get(3), substitute, LocalDate.of(2027, 3, 1), null));
+                () -> councils.giveSubstitute(council.seats().get(3), substitute, LocalDate.of(2027, 3, 1), null));
         Round first = scene.ask(council, "Movilizar la moda");
         Round second = scene.ask(council, "Mapa del cluster");
         Round third = scene.ask(council, "Plan de acción");
@@ -131,7 +127,7 @@ class MinutesOfSessionTest {
                 5, AttendanceMode.REMOTE));
         point(1);
         community.run(
-                council.members().get(2), () -> recuse.execute(voted(first).id(), "Somos proveedores"));
+                council.members().get(2), () -> councils.recuse(voted(first).id(), "Somos proveedores"));
         vote(first, council.chair(), new Said(Vote.APPROVE, null, List.of()));
         vote(first, council.members().get(1), conditions("Firmar el convenio", LocalDate.of(2027, 5, 3)));
         clock.advance(Duration.ofMinutes(38));

@@ -13,7 +13,6 @@ import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.council.round.CastBallot;
 import org.hito.council.round.OpenItem;
-import org.hito.council.round.Recuse;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.council.rule.CouncilRule;
@@ -31,6 +30,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.initiative.Registration;
 import org.hito.testing.Community;
+import org.hito.testing.CouncilCommands;
 import org.hito.workflow.engine.Processes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.test.context.TestComponent;
@@ -55,21 +55,11 @@ public class MinutesScene {
     private final Initiatives initiatives;
     private final RoundList rounds;
     private final CastBallot castBallot;
-    private final Recuse recuse;
     private final HandMadeRecords records;
     private final ApplicationEventPublisher events;
+    private final CouncilCommands councils;
 
-    MinutesScene(
-            Community community,
-            JdbcClient jdbc,
-            OpenItem openItem,
-            Processes processes,
-            Initiatives initiatives,
-            RoundList rounds,
-            CastBallot castBallot,
-            Recuse recuse,
-            HandMadeRecords records,
-            ApplicationEventPublisher events) {
+    MinutesScene(Community community, JdbcClient jdbc, OpenItem openItem, Processes processes, Initiatives initiatives, RoundList rounds, CastBallot castBallot, HandMadeRecords records, ApplicationEventPublisher events, CouncilCommands councils) {
         this.community = community;
         this.jdbc = jdbc;
         this.openItem = openItem;
@@ -77,9 +67,9 @@ public class MinutesScene {
         this.initiatives = initiatives;
         this.rounds = rounds;
         this.castBallot = castBallot;
-        this.recuse = recuse;
         this.records = records;
         this.events = events;
+        this.councils = councils;
     }
 
     /** @param members the first one chairs */
@@ -156,7 +146,7 @@ public class MinutesScene {
     }
 
     void recuse(Council council, int member, Round round, String grounds) {
-        community.run(council.members.get(member), () -> recuse.execute(round.id(), grounds));
+        community.run(council.members.get(member), () -> councils.recuse(round.id(), grounds));
     }
 
     void vote(Council council, Round round, Vote vote, int... members) {

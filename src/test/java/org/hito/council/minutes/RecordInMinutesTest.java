@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.council.body.GiveSubstitute;
 import org.hito.council.round.Ballot.Way;
 import org.hito.council.round.Consent;
 import org.hito.council.round.CouncilScene;
@@ -27,6 +26,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -47,7 +47,7 @@ class RecordInMinutesTest {
     SessionClient client;
 
     @Autowired
-    GiveSubstitute giveSubstitute;
+    CouncilCommands councils;
 
     @Autowired
     MinutesList list;
@@ -177,7 +177,7 @@ class RecordInMinutesTest {
         substitute = scene.person("substitute", null);
         scene.run(
                 council.admin(),
-                () -> giveSubstitute.execute(council.seats().get(2), substitute, LocalDate.of(2024, 1, 1), null));
+                () -> councils.giveSubstitute(council.seats().get(2), substitute, LocalDate.of(2024, 1, 1), null));
     }
 
     private void begin() {

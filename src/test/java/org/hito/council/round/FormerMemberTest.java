@@ -7,7 +7,6 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.body.GiveSeat;
 import org.hito.council.round.CouncilScene.Before;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
@@ -15,6 +14,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -39,7 +39,7 @@ class FormerMemberTest {
     As as;
 
     @Autowired
-    GiveSeat giveSeat;
+    CouncilCommands councils;
 
     @Autowired
     MovableClock clock;
@@ -57,8 +57,8 @@ class FormerMemberTest {
         UUID successor = scene.person("successor", null);
         UUID other = scene.person("other", null);
         scene.run(council.admin(), () -> {
-            giveSeat.execute(council.seats().get(1), successor, calendar.today());
-            giveSeat.execute(council.seats().get(2), other, calendar.today());
+            councils.giveSeat(council.seats().get(1), successor, calendar.today());
+            councils.giveSeat(council.seats().get(2), other, calendar.today());
         });
         String second = closed(council, secretary, "Nueva sede", "0", "1", "2", "3");
 
@@ -88,7 +88,7 @@ class FormerMemberTest {
         assertThat(JsonPath.<List<String>>read(client.ok(former, get(tasks), null), "$.items[*].id"))
                 .hasSize(1);
         UUID successor = scene.person("successor", null);
-        scene.run(council.admin(), () -> giveSeat.execute(council.seats().get(1), successor, calendar.today()));
+        scene.run(council.admin(), () -> councils.giveSeat(council.seats().get(1), successor, calendar.today()));
 
         assertThat(JsonPath.<List<String>>read(client.ok(successor, get(tasks), null), "$.items[*].id"))
                 .isEmpty();

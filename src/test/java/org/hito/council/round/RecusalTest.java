@@ -21,6 +21,7 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;
 import org.hito.testing.Community;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -46,16 +47,7 @@ class RecusalTest {
     RecordCheck records;
 
     @Autowired
-    ClaimRecusal claimRecusal;
-
-    @Autowired
-    RuleOnRecusal ruleOnRecusal;
-
-    @Autowired
-    Recuse recuse;
-
-    @Autowired
-    CloseRound close;
+    CouncilCommands councils;
 
     @Autowired
     RoundAccess access;
@@ -101,7 +93,7 @@ class RecusalTest {
         rule(council, 0, claim(council, 1, 3), true);
         assertThat(scene.openTasks(council)).isEqualTo(3);
         assertThatThrownBy(() -> scene.vote(council, 3, Vote.APPROVE)).isInstanceOf(NotAllowed.class);
-        scene.run(council.chair(), () -> close.byChair(scene.last(council).id(), null));
+        scene.run(council.chair(), () -> councils.close(scene.last(council).id(), null));
         assertThat(scene.last(council).number()).isEqualTo(2);
         assertThat(seat(council, 3).recused()).isTrue();
     }
@@ -112,8 +104,8 @@ class RecusalTest {
         UUID round = scene.last(council).id();
         rule(council, 0, claim(council, 1, 2), true);
         rule(council, 0, claim(council, 3, 1), false);
-        scene.run(council.members().get(3), () -> recuse.execute(round, "Impedimento"));
-        scene.run(council.chair(), () -> close.byChair(round, null));
+        scene.run(council.members().get(3), () -> councils.recuse(round, "Impedimento"));
+        scene.run(council.chair(), () -> councils.close(round, null));
         assertThat(seat(council, 3).recused()).isTrue();
         assertThat(differences(council)).isEmpty();
 
@@ -156,21 +148,21 @@ class RecusalTest {
         Before council = scene.council(4);
         UUID round = scene.last(council).id();
         UUID seat = council.seats().get(2);
-        assertThatThrownBy(() -> scene.run(council.director(), () -> claimRecusal.execute(round, seat, "Porque sí")))
+        assertThatThrownBy(() -> scene.run(council.director(), () -> councils.claim(round, seat, "Porque sí")))
                 .isInstanceOf(NotAllowed.class);
         UUID auditor = scene.person("auditor", "AUDITOR");
-        assertThatThrownBy(() -> scene.run(auditor, () -> claimRecusal.execute(round, seat, "Porque sí")))
+        assertThatThrownBy(() -> scene.run(auditor, () -> councils.claim(round, seat, "Porque sí")))
                 .isInstanceOf(NotAllowed.class);
         UUID stranger = scene.person("stranger", null);
-        assertThatThrownBy(() -> scene.run(stranger, () -> claimRecusal.execute(round, seat, "Porque sí")))
+        assertThatThrownBy(() -> scene.run(stranger, () -> councils.claim(round, seat, "Porque sí")))
                 .isInstanceOf(NotFound.class);
         assertThatThrownBy(() -> claim(council, 2, 2)).isInstanceOf(StateMoved.class);
         assertThatThrownBy(() ->
-                        scene.run(council.chair(), () -> claimRecusal.execute(round, UUID.randomUUID(), "Porque sí")))
+                        scene.run(council.chair(), () -> councils.claim(round, UUID.randomUUID(), "Porque sí")))
                 .isInstanceOf(NotFound.class);
         claim(council, 1, 2);
         assertThatThrownBy(() -> claim(council, 3, 2)).isInstanceOf(StateMoved.class);
-        scene.run(council.members().get(3), () -> recuse.execute(round, "Impedimento"));
+        scene.run(council.members().get(3), () -> councils.recuse(round, "Impedimento"));
         assertThatThrownBy(() -> claim(council, 1, 3)).isInstanceOf(StateMoved.class);
         assertThatThrownBy(() -> claim(council, 3, 1)).isInstanceOf(NotAllowed.class);
     }
@@ -207,7 +199,7 @@ class RecusalTest {
         UUID claim = claim(council, 1, 2);
         scene.run(
                 council.members().get(2),
-                () -> recuse.execute(scene.last(council).id(), "Es cierto"));
+                () -> councils.recuse(scene.last(council).id(), "Es cierto"));
         assertThat(seat(council, 2).recusal().kind()).isEqualTo(RecusalKind.DECLARED);
         assertThatThrownBy(() -> rule(council, 0, claim, true)).isInstanceOf(StateMoved.class);
     }
@@ -230,7 +222,7 @@ class RecusalTest {
                 council.director(),
                 () -> merge.execute(
                         organisation("Entidad 2"), organisation(before), Set.of(), null, "Cambió de nombre."));
-        scene.run(council.chair(), () -> close.byChair(scene.last(council).id(), null));
+        scene.run(council.chair(), () -> councils.close(scene.last(council).id(), null));
 
         assertThat(scene.last(council).roll()).extracting(RollSeat::interested).containsExactly(false, true, false);
     }
@@ -245,14 +237,14 @@ class RecusalTest {
     private UUID claim(Before council, int by, int about) {
         return scene.as(
                 council.members().get(by),
-                () -> claimRecusal.execute(
+                () -> councils.claim(
                         scene.last(council).id(), council.seats().get(about), "Su empresa se beneficia"));
     }
 
     private void rule(Before council, int by, UUID claim, boolean upheld) {
         scene.run(
                 council.members().get(by),
-                () -> ruleOnRecusal.execute(scene.last(council).id(), claim, upheld, "He visto los papeles"));
+                () -> councils.rule(scene.last(council).id(), claim, upheld, "He visto los papeles"));
     }
 
     private RollSeat seat(Before council, int seat) {

@@ -16,9 +16,6 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.UUID;
 import org.camunda.bpm.engine.ManagementService;
-import org.hito.council.body.ChangeRule;
-import org.hito.council.body.GiveSeat;
-import org.hito.council.body.VacateSeat;
 import org.hito.council.round.CouncilScene.Before;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Outcome;
@@ -30,6 +27,7 @@ import org.hito.platform.MovableClock;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -56,28 +54,7 @@ class RoundLifeTest {
     CastBallot castBallot;
 
     @Autowired
-    Recuse recuse;
-
-    @Autowired
-    AdjournRound adjourn;
-
-    @Autowired
-    ResumeRound resume;
-
-    @Autowired
-    ReopenDecision reopen;
-
-    @Autowired
-    CloseRound close;
-
-    @Autowired
-    VacateSeat vacateSeat;
-
-    @Autowired
-    GiveSeat giveSeat;
-
-    @Autowired
-    ChangeRule changeRule;
+    CouncilCommands councils;
 
     @Autowired
     RoundAccess access;
@@ -91,7 +68,7 @@ class RoundLifeTest {
         assertThat(scene.openTasks(council)).isEqualTo(7);
         assertThat(scene.tokens(council)).contains("UserTask_VoteOnMilestone");
         assertThat(scene.trail(council)).containsExactly("council.item-submitted", "council.round-opened");
-        scene.run(council.admin(), () -> vacateSeat.execute(council.seats().get(3)));
+        scene.run(council.admin(), () -> councils.vacate(council.seats().get(3)));
         scene.vote(council, 3, APPROVE);
         assertThat(scene.last(council).tally().cast()).isEqualTo(1);
     }
@@ -152,7 +129,7 @@ class RoundLifeTest {
     void a_recusal_completes_the_task_leaves_the_bases_and_closes_the_papers() {
         Before council = scene.council(3);
         UUID member = council.members().get(2);
-        scene.run(member, () -> recuse.execute(scene.last(council).id(), "Mi empresa se beneficia"));
+        scene.run(member, () -> councils.recuse(scene.last(council).id(), "Mi empresa se beneficia"));
         assertThat(scene.openTasks(council)).isEqualTo(2);
         assertThat(scene.last(council).tally().seats()).isEqualTo(2);
         assertThatThrownBy(() -> scene.vote(council, 2, APPROVE)).isInstanceOf(NotAllowed.class);
@@ -173,7 +150,7 @@ class RoundLifeTest {
         assertThat(scene.last(council).open()).isTrue();
         scene.run(
                 council.members().get(2),
-                () -> recuse.execute(scene.last(council).id(), "Me di cuenta tarde"));
+                () -> councils.recuse(scene.last(council).id(), "Me di cuenta tarde"));
         Round round = scene.last(council);
         assertThat(round.end().outcome()).isEqualTo(Outcome.APPROVED);
         assertThat(round.roll().get(2).ballot()).isNotNull();
@@ -185,7 +162,7 @@ class RoundLifeTest {
     void when_the_last_seat_recuses_somebody_has_to_call_again() {
         Before council = scene.council(2);
         for (UUID member : council.members()) {
-            scene.run(member, () -> recuse.execute(scene.last(council).id(), "Impedimento"));
+            scene.run(member, () -> councils.recuse(scene.last(council).id(), "Impedimento"));
         }
         assertThat(scene.last(council).end().by()).isEqualTo(EndedBy.NOBODY_LEFT);
         assertThat(scene.tokens(council)).containsExactly("UserTask_CallAgain");
@@ -233,17 +210,17 @@ class RoundLifeTest {
         scene.vote(council, 1, APPROVE);
         assertThatThrownBy(() -> scene.run(
                         council.members().get(1),
-                        () -> close.byChair(scene.last(council).id(), null)))
+                        () -> councils.close(scene.last(council).id(), null)))
                 .isInstanceOf(NotAllowed.class);
         CloseRound.Ended first = scene.as(
-                council.chair(), () -> close.byChair(scene.last(council).id(), "Urge"));
+                council.chair(), () -> councils.close(scene.last(council).id(), "Urge"));
         assertThat(first.ending()).isEqualTo(CloseRound.Ending.LAPSED);
         assertThat(scene.last(council).number()).isEqualTo(2);
         scene.vote(council, 1, APPROVE);
         scene.vote(council, 2, APPROVE);
         scene.vote(council, 3, ABSTAIN);
         if (scene.last(council).open()) {
-            scene.run(council.chair(), () -> close.byChair(scene.last(council).id(), null));
+            scene.run(council.chair(), () -> councils.close(scene.last(council).id(), null));
         }
         assertThat(scene.last(council).end().outcome()).isEqualTo(Outcome.APPROVED);
     }
@@ -253,14 +230,14 @@ class RoundLifeTest {
         Before council = scene.council(3);
         scene.vote(council, 1, APPROVE);
         UUID first = scene.last(council).id();
-        scene.run(council.chair(), () -> adjourn.execute(first, "Falta un estudio", null));
+        scene.run(council.chair(), () -> councils.adjourn(first, "Falta un estudio", null));
         assertThat(scene.last(council).end().status()).isEqualTo(RoundStatus.HELD);
         assertThat(scene.openTasks(council)).isZero();
         assertThatThrownBy(() -> scene.vote(council, 1, REJECT)).isInstanceOf(StateMoved.class);
-        scene.run(council.chair(), () -> resume.execute(first));
+        scene.run(council.chair(), () -> councils.resume(first));
         assertThat(scene.last(council).number()).isEqualTo(2);
         assertThat(scene.openTasks(council)).isEqualTo(3);
-        assertThatThrownBy(() -> scene.run(council.chair(), () -> resume.execute(first)))
+        assertThatThrownBy(() -> scene.run(council.chair(), () -> councils.resume(first)))
                 .isInstanceOf(StateMoved.class);
         assertThat(scene.trail(council)).contains("council.round-adjourned", "council.round-resumed");
     }
@@ -276,21 +253,21 @@ class RoundLifeTest {
         }
         UUID decided = scene.last(strategic).id();
         UUID adjourned = scene.last(council).id();
-        scene.run(council.chair(), () -> adjourn.execute(adjourned, "Falta un estudio", null));
+        scene.run(council.chair(), () -> councils.adjourn(adjourned, "Falta un estudio", null));
         UUID next = scene.person("presidenta", null);
         scene.run(
                 council.admin(),
-                () -> giveSeat.execute(
+                () -> councils.giveSeat(
                         council.seats().get(0), next, LocalDate.now(clock.withZone(ZoneId.of("America/Bogota")))));
 
-        assertThatThrownBy(() -> scene.run(council.chair(), () -> reopen.execute(decided, "Cambió el mercado")))
+        assertThatThrownBy(() -> scene.run(council.chair(), () -> councils.reopen(decided, "Cambió el mercado")))
                 .isInstanceOf(NotAllowed.class);
-        assertThatThrownBy(() -> scene.run(council.chair(), () -> resume.execute(adjourned)))
+        assertThatThrownBy(() -> scene.run(council.chair(), () -> councils.resume(adjourned)))
                 .isInstanceOf(NotAllowed.class);
 
-        scene.run(next, () -> resume.execute(adjourned));
+        scene.run(next, () -> councils.resume(adjourned));
         assertThat(scene.last(council).number()).isEqualTo(2);
-        UUID again = scene.as(next, () -> reopen.execute(decided, "Cambió el mercado"));
+        UUID again = scene.as(next, () -> councils.reopen(decided, "Cambió el mercado"));
         assertThat(scene.last(again).open()).isTrue();
     }
 
@@ -298,7 +275,7 @@ class RoundLifeTest {
     void a_round_adjourned_to_a_day_is_called_again_on_that_day() {
         Before council = scene.council(3);
         LocalDate day = LocalDate.now(ZoneId.of("America/Bogota")).plusDays(20);
-        scene.run(council.chair(), () -> adjourn.execute(scene.last(council).id(), "Falta un estudio", day));
+        scene.run(council.chair(), () -> councils.adjourn(scene.last(council).id(), "Falta un estudio", day));
         clock.moveTo(
                 day.atTime(0, 1).atZone(java.time.ZoneId.of("America/Bogota")).toInstant());
         runDueTimer();
@@ -311,8 +288,8 @@ class RoundLifeTest {
         Before council = scene.council(3);
         scene.run(
                 council.members().get(2),
-                () -> recuse.execute(scene.last(council).id(), "Mi empresa se beneficia"));
-        scene.run(council.chair(), () -> close.byChair(scene.last(council).id(), null));
+                () -> councils.recuse(scene.last(council).id(), "Mi empresa se beneficia"));
+        scene.run(council.chair(), () -> councils.close(scene.last(council).id(), null));
         assertThat(scene.last(council).number()).isEqualTo(2);
         assertThat(scene.last(council).roll().get(2).recused()).isTrue();
         assertThat(scene.openTasks(council)).isEqualTo(2);
@@ -321,7 +298,7 @@ class RoundLifeTest {
     @Test
     void a_recusal_lasts_over_a_further_submission_of_the_milestone() {
         Before first = scene.council(4);
-        scene.run(first.members().get(3), () -> recuse.execute(scene.last(first).id(), "Mi empresa se beneficia"));
+        scene.run(first.members().get(3), () -> councils.recuse(scene.last(first).id(), "Mi empresa se beneficia"));
         scene.vote(first, 0, RETURN);
         scene.vote(first, 1, RETURN);
         assertThat(scene.last(first).end().outcome()).isEqualTo(Outcome.RETURNED);
@@ -347,7 +324,7 @@ class RoundLifeTest {
         Before byHand = scene.council(3);
         scene.vote(byHand, 1, APPROVE);
         scene.vote(byHand, 2, REJECT);
-        scene.run(byHand.chair(), () -> close.byChair(scene.last(byHand).id(), "Urge"));
+        scene.run(byHand.chair(), () -> councils.close(scene.last(byHand).id(), "Urge"));
         assertThat(scene.signed(byHand, "council.round-closed")).containsExactly("PERSON null");
     }
 
@@ -364,7 +341,7 @@ class RoundLifeTest {
         scene.status(council.initiative(), InitiativeStatus.ON_HOLD);
         assertThatThrownBy(() -> scene.vote(council, 1, APPROVE)).isInstanceOf(StateMoved.class);
         assertThatThrownBy(() -> scene.run(
-                        council.chair(), () -> close.byChair(scene.last(council).id(), null)))
+                        council.chair(), () -> councils.close(scene.last(council).id(), null)))
                 .isInstanceOf(StateMoved.class);
         assertThat(scene.last(council).tally().cast()).isZero();
     }
@@ -415,13 +392,13 @@ class RoundLifeTest {
     void a_director_who_holds_a_seat_never_votes_on_the_own_item() {
         Before council = scene.council(4);
         scene.run(council.admin(), () -> {
-            vacateSeat.execute(council.seats().get(3));
-            giveSeat.execute(
+            councils.vacate(council.seats().get(3));
+            councils.giveSeat(
                     council.seats().get(3),
                     council.director(),
                     LocalDate.now(clock.withZone(ZoneId.of("America/Bogota"))));
         });
-        scene.run(council.chair(), () -> close.byChair(scene.last(council).id(), null));
+        scene.run(council.chair(), () -> councils.close(scene.last(council).id(), null));
         Round round = scene.last(council);
         assertThat(round.roll().get(3).recusal().kind()).isEqualTo(RecusalKind.OWN_ITEM);
         assertThat(round.tally().seats()).isEqualTo(3);
@@ -443,9 +420,9 @@ class RoundLifeTest {
     void a_rule_that_changes_leaves_an_open_round_as_it_was() {
         Before council = scene.council(3);
         CouncilRule strict = new CouncilRule("simple", Share.of("3/4"), Share.of("3/4"), false, 2);
-        scene.run(council.admin(), () -> changeRule.execute(council.body(), strict));
+        scene.run(council.admin(), () -> councils.changeRule(council.body(), strict));
         assertThat(scene.last(council).rule()).isEqualTo(CouncilRule.SIMPLE);
-        scene.run(council.chair(), () -> close.byChair(scene.last(council).id(), null));
+        scene.run(council.chair(), () -> councils.close(scene.last(council).id(), null));
         assertThat(scene.last(council).rule()).isEqualTo(strict);
     }
 

@@ -13,6 +13,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class RoundOfThePastTest {
     CouncilScene scene;
 
     @Autowired
-    Recuse recuse;
+    CouncilCommands councils;
 
     @Autowired
     MovableClock clock;
@@ -82,7 +83,7 @@ class RoundOfThePastTest {
         UUID recused = council.members().get(4);
         assertThat(read(recused, firstDay)).contains("Resumen para el consejo");
 
-        scene.run(recused, () -> recuse.execute(round, "Es mi empresa"));
+        scene.run(recused, () -> councils.recuse(round, "Es mi empresa"));
 
         assertThat(read(recused, firstDay)).doesNotContain("Resumen para el consejo");
         assertThat(page(recused, firstDay)).doesNotContain("Resumen para el consejo");

@@ -14,13 +14,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.hito.audit.AuditStream;
 import org.hito.audit.TrailVerifier;
-import org.hito.council.body.GiveSubstitute;
 import org.hito.council.round.CouncilScene.Before;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Rules;
 import org.hito.council.rule.Vote;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.StateMoved;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.task.CompleteTask;
 import org.hito.workflow.task.MyTasks;
@@ -39,19 +39,7 @@ class RoundRaceTest {
     CastBallot castBallot;
 
     @Autowired
-    Recuse recuse;
-
-    @Autowired
-    CloseRound close;
-
-    @Autowired
-    GiveSubstitute giveSubstitute;
-
-    @Autowired
-    ClaimRecusal claimRecusal;
-
-    @Autowired
-    RuleOnRecusal ruleOnRecusal;
+    CouncilCommands councils;
 
     @Autowired
     CompleteTask completeTask;
@@ -97,7 +85,7 @@ class RoundRaceTest {
         UUID round = scene.last(council).id();
         List<Throwable> refused = race(List.of(
                 () -> scene.vote(council, 3, Vote.APPROVE),
-                () -> scene.run(council.chair(), () -> close.byChair(round, null))));
+                () -> scene.run(council.chair(), () -> councils.close(round, null))));
         Round first = scene.rounds(council).get(0);
         assertThat(first.open()).isFalse();
         if (first.end().outcome() == null) {
@@ -117,7 +105,7 @@ class RoundRaceTest {
         UUID round = scene.last(council).id();
         List<Throwable> refused = race(List.of(
                 () -> scene.vote(council, 4, Vote.REJECT),
-                () -> scene.run(member, () -> recuse.execute(round, "Impedimento"))));
+                () -> scene.run(member, () -> councils.recuse(round, "Impedimento"))));
         assertThat(refused).hasSizeLessThan(2).hasOnlyElementsOfType(NotAllowed.class);
         RollSeat seat = scene.last(council).roll().get(4);
         assertThat(seat.recused()).isTrue();
@@ -132,8 +120,8 @@ class RoundRaceTest {
         UUID substitute = scene.person("suplente", null);
         scene.run(
                 council.admin(),
-                () -> giveSubstitute.execute(council.seats().get(4), substitute, LocalDate.of(2024, 1, 1), null));
-        scene.run(council.chair(), () -> close.byChair(scene.last(council).id(), null));
+                () -> councils.giveSubstitute(council.seats().get(4), substitute, LocalDate.of(2024, 1, 1), null));
+        scene.run(council.chair(), () -> councils.close(scene.last(council).id(), null));
         UUID round = scene.last(council).id();
         List<Throwable> refused = race(List.of(
                 () -> scene.vote(council, 4, Vote.REJECT),
@@ -150,15 +138,15 @@ class RoundRaceTest {
         UUID round = scene.last(council).id();
         UUID claim = scene.as(
                 council.members().get(1),
-                () -> claimRecusal.execute(round, council.seats().get(8), "Su empresa se beneficia"));
+                () -> councils.claim(round, council.seats().get(8), "Su empresa se beneficia"));
         List<Runnable> writers = new ArrayList<>();
         for (int member = 0; member < 7; member++) {
             int voter = member;
             writers.add(
                     () -> scene.run(council.members().get(voter), () -> castBallot.execute(round, said(Vote.APPROVE))));
         }
-        writers.add(() -> scene.run(council.members().get(7), () -> recuse.execute(round, "Impedimento")));
-        writers.add(() -> scene.run(council.chair(), () -> ruleOnRecusal.execute(round, claim, true, "Así es")));
+        writers.add(() -> scene.run(council.members().get(7), () -> councils.recuse(round, "Impedimento")));
+        writers.add(() -> scene.run(council.chair(), () -> councils.rule(round, claim, true, "Así es")));
         assertThat(race(writers)).hasSizeLessThan(writers.size()).hasOnlyElementsOfType(StateMoved.class);
         Round closed = scene.last(council);
         assertThat(closed.number()).isEqualTo(1);

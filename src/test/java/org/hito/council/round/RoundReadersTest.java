@@ -15,6 +15,7 @@ import org.hito.council.session.SessionClient;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -40,10 +41,7 @@ class RoundReadersTest {
     OpenRound openRound;
 
     @Autowired
-    CloseRound close;
-
-    @Autowired
-    Recuse recuse;
+    CouncilCommands councils;
 
     @Autowired
     MockMvc mvc;
@@ -56,7 +54,7 @@ class RoundReadersTest {
         Before council = scene.council(5);
         UUID recused = council.members().get(4);
         UUID round = scene.last(council).id();
-        scene.run(recused, () -> recuse.execute(round, "Es mi empresa"));
+        scene.run(recused, () -> councils.recuse(round, "Es mi empresa"));
         for (int member = 0; member < 3; member++) {
             scene.vote(council, member, Vote.REJECT);
         }
@@ -72,8 +70,8 @@ class RoundReadersTest {
         Before council = scene.council(6);
         UUID recused = council.members().get(5);
         UUID round = scene.last(council).id();
-        scene.run(recused, () -> recuse.execute(round, "Es mi empresa"));
-        scene.run(council.members().get(4), () -> recuse.execute(round, "Es de mi hermana"));
+        scene.run(recused, () -> councils.recuse(round, "Es mi empresa"));
+        scene.run(council.members().get(4), () -> councils.recuse(round, "Es de mi hermana"));
 
         assertThat(page(council.chair(), round)).contains("Impedido").doesNotContain("Es mi empresa");
         assertThat(page(recused, round)).contains("Es mi empresa");
@@ -110,7 +108,7 @@ class RoundReadersTest {
     void a_second_call_that_is_put_off_to_a_session_is_a_second_call_there() {
         Before council = scene.council(3);
         UUID secretary = scene.secretary(council);
-        scene.run(council.chair(), () -> close.byChair(scene.last(council).id(), null));
+        scene.run(council.chair(), () -> councils.close(scene.last(council).id(), null));
         assertThat(scene.last(council).isSecondCall()).isTrue();
 
         String session = sessions.convened(secretary, council.body());

@@ -10,14 +10,13 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.council.round.AdjournRound;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.round.CouncilScene.Before;
-import org.hito.council.round.Recuse;
 import org.hito.council.rule.Vote;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -39,10 +38,7 @@ class PassedByTest {
     SessionClient client;
 
     @Autowired
-    AdjournRound adjourn;
-
-    @Autowired
-    Recuse recuse;
+    CouncilCommands councils;
 
     @Autowired
     RecordCheck records;
@@ -68,7 +64,7 @@ class PassedByTest {
         scene.vote(council, 2, Vote.APPROVE);
         scene.run(
                 council.members().get(3),
-                () -> recuse.execute(scene.last(council).id(), "Es de su empresa"));
+                () -> councils.recuse(scene.last(council).id(), "Es de su empresa"));
         passedBy(council, secretary);
         passedBy(council, secretary);
         scene.vote(council, 2, Vote.RETURN);
@@ -104,7 +100,7 @@ class PassedByTest {
     @Test
     void a_day_that_is_over_is_told_as_over() {
         Before council = scene.council(3);
-        scene.run(council.chair(), () -> adjourn.execute(scene.last(council).id(), "Falta un estudio", null));
+        scene.run(council.chair(), () -> councils.adjourn(scene.last(council).id(), "Falta un estudio", null));
         assertThat(page(council.chair(), "/")).contains("a más tardar el").doesNotContain("El plazo para retomarlo");
 
         clock.advance(Duration.ofDays(20));

@@ -17,7 +17,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.hito.council.body.Bodies;
-import org.hito.council.body.GiveSeat;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.round.CouncilScene.Before;
 import org.hito.council.round.EndedBy;
@@ -27,6 +26,7 @@ import org.hito.council.rule.Vote;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.platform.StateMoved;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.task.Notices;
 import org.junit.jupiter.api.Test;
@@ -52,7 +52,7 @@ class SessionEdgeTest {
     Notices notices;
 
     @Autowired
-    GiveSeat giveSeat;
+    CouncilCommands councils;
 
     @Autowired
     CommunityCalendar calendar;
@@ -148,7 +148,7 @@ class SessionEdgeTest {
         UUID secretary = scene.secretary(council);
         ObjectNode data = client.filled(secretary, council.body());
         UUID chair = bodies.seats(council.body()).get(0).id();
-        scene.run(council.admin(), () -> giveSeat.execute(chair, secretary, calendar.today(), null));
+        scene.run(council.admin(), () -> councils.giveSeat(chair, secretary, calendar.today(), null));
 
         String refused = client.refused(422, secretary, post("/api/sessions"), "{\"data\":" + data + "}");
 

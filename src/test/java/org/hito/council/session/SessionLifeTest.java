@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.body.GiveSubstitute;
 import org.hito.council.round.Condition;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.round.CouncilScene.Before;
@@ -22,6 +21,7 @@ import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Rules;
 import org.hito.platform.MovableClock;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -41,7 +41,7 @@ class SessionLifeTest {
     SessionClient client;
 
     @Autowired
-    GiveSubstitute giveSubstitute;
+    CouncilCommands councils;
 
     @Autowired
     SessionRecords records;
@@ -58,7 +58,7 @@ class SessionLifeTest {
         UUID substitute = scene.person("substitute", null);
         scene.run(
                 first.admin(),
-                () -> giveSubstitute.execute(first.seats().get(2), substitute, LocalDate.of(2024, 1, 1), null));
+                () -> councils.giveSubstitute(first.seats().get(2), substitute, LocalDate.of(2024, 1, 1), null));
 
         String session = client.convened(secretary, first.body());
         assertThat(scene.last(first).end().status()).isEqualTo(RoundStatus.HELD);

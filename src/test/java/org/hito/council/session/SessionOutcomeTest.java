@@ -14,12 +14,12 @@ import java.util.UUID;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.round.CouncilScene.Before;
 import org.hito.council.round.EndedBy;
-import org.hito.council.round.Recuse;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Vote;
 import org.hito.platform.MovableClock;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.task.Awaited;
 import org.hito.workflow.task.AwaitedAct;
@@ -40,7 +40,7 @@ class SessionOutcomeTest {
     SessionClient client;
 
     @Autowired
-    Recuse recuse;
+    CouncilCommands councils;
 
     @Autowired
     Awaited awaited;
@@ -100,7 +100,7 @@ class SessionOutcomeTest {
         for (int member : List.of(3, 4)) {
             scene.run(
                     council.members().get(member),
-                    () -> recuse.execute(scene.last(council).id(), "Somos proveedores"));
+                    () -> councils.recuse(scene.last(council).id(), "Somos proveedores"));
         }
         for (int member : List.of(0, 1, 2)) {
             scene.vote(council, member, Vote.APPROVE);

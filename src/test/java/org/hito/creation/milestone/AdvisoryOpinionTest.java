@@ -17,7 +17,6 @@ import org.hito.council.advisory.Consultations;
 import org.hito.council.advisory.OpinionRequest;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.FirmPost;
-import org.hito.council.body.GiveSeat;
 import org.hito.council.rule.Vote;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.FrozenDossiers;
@@ -29,6 +28,7 @@ import org.hito.platform.BadInput;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.task.MyTasks;
 import org.junit.jupiter.api.Test;
@@ -73,7 +73,7 @@ class AdvisoryOpinionTest {
     Community community;
 
     @Autowired
-    GiveSeat giveSeat;
+    CouncilCommands councils;
 
     @Autowired
     Bodies bodies;
@@ -245,10 +245,10 @@ class AdvisoryOpinionTest {
         UUID seat = council.seats().get(0);
 
         assertThatThrownBy(() ->
-                        community.run(council.admin(), () -> giveSeat.execute(seat, next, LocalDate.of(2021, 1, 1))))
+                        community.run(council.admin(), () -> councils.giveSeat(seat, next, LocalDate.of(2021, 1, 1))))
                 .isInstanceOf(BadInput.class);
         community.run(
-                council.admin(), () -> giveSeat.execute(seat, next, LocalDate.of(2021, 1, 1), FirmPost.PRESIDENT));
+                council.admin(), () -> councils.giveSeat(seat, next, LocalDate.of(2021, 1, 1), FirmPost.PRESIDENT));
         assertThat(bodies.seats(council.body()).get(0).post()).isEqualTo(FirmPost.PRESIDENT);
     }
 

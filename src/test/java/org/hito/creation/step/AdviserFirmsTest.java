@@ -12,8 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.council.body.AddBody;
-import org.hito.council.body.AddSeat;
 import org.hito.council.body.AdviserFirms;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
@@ -33,6 +31,7 @@ import org.hito.platform.StateMoved;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -58,10 +57,7 @@ class AdviserFirmsTest {
     Bodies bodies;
 
     @Autowired
-    AddBody addBody;
-
-    @Autowired
-    AddSeat addSeat;
+    CouncilCommands councils;
 
     @Autowired
     AdvisorySeats seats;
@@ -200,7 +196,7 @@ class AdviserFirmsTest {
         String name = "Asesores de nadie " + UUID.randomUUID();
 
         assertThatThrownBy(() -> scene.as(
-                        admin, () -> addBody.execute(BodyKind.ADVISORY_COUNCIL, name, CouncilRule.SIMPLE, false)))
+                        admin, () -> councils.addBody(BodyKind.ADVISORY_COUNCIL, name, CouncilRule.SIMPLE, null)))
                 .isInstanceOf(BadInput.class)
                 .hasMessageContaining("problem.advisers-of-no-initiative");
         String answer = send(
@@ -330,12 +326,11 @@ class AdviserFirmsTest {
     private UUID council(UUID admin, Stage stage) {
         return scene.as(
                 admin,
-                () -> addBody.execute(
+                () -> councils.addBody(
                         BodyKind.ADVISORY_COUNCIL,
                         "Asesor " + UUID.randomUUID(),
                         CouncilRule.SIMPLE,
-                        stage.initiative(),
-                        false));
+                        stage.initiative()));
     }
 
     private String send(int status, UUID person, MockHttpServletRequestBuilder request, String body) {
@@ -351,7 +346,7 @@ class AdviserFirmsTest {
     }
 
     private UUID seat(UUID admin, UUID body, String institution) {
-        return scene.as(admin, () -> addSeat.execute(body, Position.MEMBER, institution, Sector.PRIVATE));
+        return scene.as(admin, () -> councils.addSeat(body, Position.MEMBER, institution, Sector.PRIVATE));
     }
 
     private void tell(Stage stage, String name, ActorKind kind) {

@@ -13,9 +13,6 @@ import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.SentGrounds;
 import org.hito.command.Target;
-import org.hito.council.body.ChangeRule;
-import org.hito.council.body.GiveSeat;
-import org.hito.council.body.VacateSeat;
 import org.hito.council.round.CloseRound;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.round.CouncilScene.Before;
@@ -45,6 +42,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.testing.Community;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
@@ -68,10 +66,7 @@ class RunDrillTest {
     Community community;
 
     @Autowired
-    VacateSeat vacateSeat;
-
-    @Autowired
-    CloseRound close;
+    CouncilCommands councils;
 
     @Autowired
     Contributions contributions;
@@ -87,12 +82,6 @@ class RunDrillTest {
 
     @Autowired
     VotesLeft left;
-
-    @Autowired
-    ChangeRule changeRule;
-
-    @Autowired
-    GiveSeat giveSeat;
 
     @Autowired
     CommunityCalendar calendar;
@@ -125,7 +114,7 @@ class RunDrillTest {
         List.of(0, 1, 3).forEach(member -> scene.vote(council, member, Vote.APPROVE));
         Round open = scene.last(council);
         assertThat(open.tally().cast()).isEqualTo(vote.possible());
-        CloseRound.Ended ended = scene.as(council.chair(), () -> close.byChair(open.id(), "Nadie más vota"));
+        CloseRound.Ended ended = scene.as(council.chair(), () -> councils.close(open.id(), "Nadie más vota"));
 
         assertThat(ended.ending()).isEqualTo(CloseRound.Ending.LAPSED);
         Round next = scene.last(council);
@@ -163,7 +152,7 @@ class RunDrillTest {
     @Test
     void whatIsBeingVotedOnIsJudgedByThatVoteAndNotByTheRuleOfTheNext() {
         Before council = scene.council(4);
-        scene.run(council.admin(), () -> changeRule.execute(council.body(), FOUR_HEADS));
+        scene.run(council.admin(), () -> councils.changeRule(council.body(), FOUR_HEADS));
 
         assertThat(drill(council, "Entidad 4").matters())
                 .extracting(StoppedMatter::phase)
@@ -178,7 +167,7 @@ class RunDrillTest {
     void whoeverTakesOverASeatDoesNotVoteInWhatWasOpenBefore() {
         Before council = scene.council(4, FOUR_HEADS, List.of());
         UUID next = scene.person("next", null);
-        scene.run(council.admin(), () -> giveSeat.execute(council.seats().get(2), next, calendar.today()));
+        scene.run(council.admin(), () -> councils.giveSeat(council.seats().get(2), next, calendar.today()));
 
         assertThat(left.missing(scene.last(council))).isNotNull();
         assertThatThrownBy(() ->
@@ -256,7 +245,7 @@ class RunDrillTest {
     }
 
     private void leaves(Before council, int member) {
-        scene.run(council.admin(), () -> vacateSeat.execute(council.seats().get(member)));
+        scene.run(council.admin(), () -> councils.vacate(council.seats().get(member)));
     }
 
     private Contribution promised(Before council, String institution, int amount) {

@@ -18,12 +18,12 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.council.body.BodyKind;
-import org.hito.council.body.VacateSeat;
 import org.hito.council.rule.CouncilRule;
 import org.hito.creation.phase.CreationScene;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
+import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -46,7 +46,7 @@ class InvitationTest {
     Community community;
 
     @Autowired
-    VacateSeat vacate;
+    CouncilCommands councils;
 
     @Autowired
     CreationScene scene;
@@ -185,7 +185,7 @@ class InvitationTest {
         Community.Council council =
                 community.council(BodyKind.PROMOTER_COUNCIL, "Consejo " + UUID.randomUUID(), 3, CouncilRule.SIMPLE);
         UUID seat = council.seats().get(2);
-        community.run(council.admin(), () -> vacate.execute(seat));
+        community.run(council.admin(), () -> councils.vacate(seat));
         return seat;
     }
 

@@ -2,16 +2,12 @@ package org.hito.council.advisory.web;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.command.SentGrounds;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -22,11 +18,9 @@ import org.springframework.web.bind.annotation.RestController;
 class OpinionApi {
 
     private final OpinionViews views;
-    private final OpinionActs acts;
 
-    OpinionApi(OpinionViews views, OpinionActs acts) {
+    OpinionApi(OpinionViews views) {
         this.views = views;
-        this.acts = acts;
     }
 
     /** Of an initiative, or else of a body; newest first. */
@@ -49,13 +43,5 @@ class OpinionApi {
     @GetMapping("/{id}")
     OpinionView opinion(@PathVariable String id) {
         return views.of(Ids.of(id));
-    }
-
-    /** Takes no more opinions; those who gave none are named. */
-    @PostMapping("/{id}/close")
-    OpinionView close(@PathVariable String id, @RequestBody(required = false) @Nullable SentGrounds sent) {
-        UUID request = Ids.of(id);
-        acts.close(request, sent == null ? SentGrounds.of(null) : sent);
-        return views.of(request);
     }
 }

@@ -1,35 +1,25 @@
 package org.hito.council.advisory.web;
 
-import java.util.UUID;
 import org.hito.council.item.ItemTitles;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
-import org.hito.workflow.task.ActTold;
 import org.hito.workflow.task.MyTasks;
-import org.hito.command.SentGrounds;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** The page of a consultation: what is asked, who has answered what, and the way to the reader's own task. */
 @Controller
 class OpinionPages {
 
     private final OpinionViews views;
-    private final OpinionActs acts;
-    private final ActTold told;
     private final MyTasks tasks;
     private final ItemTitles titles;
 
-    OpinionPages(OpinionViews views, OpinionActs acts, ActTold told, MyTasks tasks, ItemTitles titles) {
+    OpinionPages(OpinionViews views, MyTasks tasks, ItemTitles titles) {
         this.views = views;
-        this.acts = acts;
-        this.told = told;
         this.tasks = tasks;
         this.titles = titles;
     }
@@ -52,18 +42,5 @@ class OpinionPages {
                 .map(MyTasks.TaskView::id)
                 .findFirst()
                 .orElse(null);
-    }
-
-    @PostMapping("/opinions/{id}/close")
-    String close(
-            @PathVariable String id,
-            @RequestParam(required = false) @Nullable String grounds,
-            RedirectAttributes flash) {
-        UUID request = Ids.of(id);
-        return told.on(
-                "/opinions/" + request,
-                flash,
-                "council.opinion.close.done",
-                () -> acts.close(request, SentGrounds.of(grounds)));
     }
 }

@@ -1,14 +1,19 @@
 package org.hito.council.advisory.web;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.hito.command.ApiView;
+import org.hito.command.Commands;
 import org.hito.council.advisory.Adviser;
 import org.hito.council.advisory.Consultations;
+import org.hito.council.advisory.GiveOpinion;
+import org.hito.council.advisory.OpinionContext;
 import org.hito.council.advisory.OpinionRequest;
+import org.hito.council.advisory.OpinionStanding;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.round.web.RoundView;
@@ -17,33 +22,30 @@ import org.hito.identity.PersonView;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageOf;
+import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Consultations with the names of those who were asked. */
 @Component
-public class OpinionViews {
+public class OpinionViews implements ApiView<OpinionContext, OpinionView> {
 
     private final Consultations consultations;
-    private final OpinionActs acts;
     private final Bodies bodies;
     private final Initiatives initiatives;
     private final People people;
     private final CommunityCalendar calendar;
+    private final GiveOpinion give;
+    private final Commands commands;
 
-    OpinionViews(
-            Consultations consultations,
-            OpinionActs acts,
-            Bodies bodies,
-            Initiatives initiatives,
-            People people,
-            CommunityCalendar calendar) {
+    OpinionViews(Consultations consultations, Bodies bodies, Initiatives initiatives, People people, CommunityCalendar calendar, GiveOpinion give, Commands commands) {
         this.consultations = consultations;
-        this.acts = acts;
         this.bodies = bodies;
         this.initiatives = initiatives;
         this.people = people;
         this.calendar = calendar;
+        this.give = give;
+        this.commands = commands;
     }
 
     OpinionView of(UUID id) {
@@ -58,10 +60,16 @@ public class OpinionViews {
         return consultations.before(body, after, limit).with(this::of);
     }
 
+    @Override
+    public OpinionView view(OpinionContext context) {
+        return of(List.of(context.request()), context.reader()).get(0);
+    }
+
     private List<OpinionView> of(List<OpinionRequest> requests) {
-        if (requests.isEmpty()) {
-            return List.of();
-        }
+        return requests.isEmpty() ? List.of() : of(requests, consultations.standing(requests));
+    }
+
+    private List<OpinionView> of(List<OpinionRequest> requests, OpinionStanding reader) {
         Map<UUID, String> about = initiatives.names(
                 requests.stream().map(OpinionRequest::initiative).collect(Collectors.toSet()));
         Map<UUID, String> asked = bodies.all().stream().collect(Collectors.toMap(Body::id, Body::name));
@@ -70,7 +78,6 @@ public class OpinionViews {
                 .map(Adviser::person)
                 .collect(Collectors.toSet()));
         Map<UUID, Integer> heads = consultations.asked(requests);
-        Function<OpinionRequest, List<String>> may = acts.may(requests);
         return requests.stream()
                 .map(it -> view(
                         it,
@@ -78,7 +85,7 @@ public class OpinionViews {
                         new RoundView.Named(it.initiative(), Objects.requireNonNull(about.get(it.initiative()))),
                         heads.getOrDefault(it.id(), 0),
                         known,
-                        may.apply(it)))
+                        may(it, reader)))
                 .toList();
     }
 
@@ -114,6 +121,15 @@ public class OpinionViews {
                                 .map(it -> name(known.get(it.person())) + " (" + it.institution() + ")")
                                 .toList(),
                 may);
+    }
+
+    /** Giving an opinion is a task and not a command, so its entry is added here. */
+    private List<String> may(OpinionRequest request, OpinionStanding reader) {
+        List<String> may = new ArrayList<>(commands.may(new OpinionContext(request, reader)));
+        if (PastMoment.read() == null && give.permission(request, reader).isGranted()) {
+            may.add("give");
+        }
+        return may;
     }
 
     private OpinionView.AdviserView adviser(Adviser adviser, @Nullable PersonView person) {

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.command.ApiView;
 import org.hito.council.body.AdviserFirms;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
@@ -29,7 +30,7 @@ import org.springframework.stereotype.Component;
 
 /** Bodies in the reader's language; anybody who is signed in may know who sits where and by which rules. */
 @Component
-public class BodyViews {
+public class BodyViews implements ApiView<Body, BodyView> {
 
     private final Bodies bodies;
     private final RuleVersions versions;
@@ -77,6 +78,11 @@ public class BodyViews {
                 body.ruleVersion(),
                 body.initiative(),
                 body.demo());
+    }
+
+    @Override
+    public BodyView view(Body body) {
+        return of(body);
     }
 
     /** Firms that an advisory council has no seat for yet; null for every other body. */

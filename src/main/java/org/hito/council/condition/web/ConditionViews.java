@@ -11,7 +11,12 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.command.ApiView;
+import org.hito.command.Commands;
+import org.hito.council.condition.ConditionAccess;
+import org.hito.council.condition.ConditionContext;
 import org.hito.council.condition.FollowedCondition;
+import org.hito.council.condition.Standing;
 import org.hito.council.item.LapseConsequence;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
@@ -27,28 +32,24 @@ import org.springframework.stereotype.Component;
 
 /** Conditions as their readers see them, with names. */
 @Component
-public class ConditionViews {
+public class ConditionViews implements ApiView<ConditionContext, ConditionView> {
 
-    private final ConditionActs conditionActs;
     private final RoundList rounds;
     private final Initiatives initiatives;
     private final People people;
     private final Documents documents;
     private final CommunityCalendar calendar;
+    private final ConditionAccess access;
+    private final Commands commands;
 
-    ConditionViews(
-            ConditionActs conditionActs,
-            RoundList rounds,
-            Initiatives initiatives,
-            People people,
-            Documents documents,
-            CommunityCalendar calendar) {
-        this.conditionActs = conditionActs;
+    ConditionViews(RoundList rounds, Initiatives initiatives, People people, Documents documents, CommunityCalendar calendar, ConditionAccess access, Commands commands) {
         this.rounds = rounds;
         this.initiatives = initiatives;
         this.people = people;
         this.documents = documents;
         this.calendar = calendar;
+        this.access = access;
+        this.commands = commands;
     }
 
     public ConditionView of(FollowedCondition condition) {
@@ -56,6 +57,15 @@ public class ConditionViews {
     }
 
     public List<ConditionView> of(Collection<FollowedCondition> rows) {
+        return of(rows, access.standing(rows));
+    }
+
+    @Override
+    public ConditionView view(ConditionContext context) {
+        return of(List.of(context.condition()), context.standing()).get(0);
+    }
+
+    private List<ConditionView> of(Collection<FollowedCondition> rows, Standing standing) {
         Map<UUID, Initiative> about = initiatives
                 .all(rows.stream()
                         .map(FollowedCondition::initiative)
@@ -65,8 +75,7 @@ public class ConditionViews {
                 .collect(Collectors.toMap(Initiative::id, Function.identity()));
         Map<UUID, PersonView> names =
                 people.all(rows.stream().flatMap(ConditionViews::people).collect(Collectors.toSet()));
-        Function<FollowedCondition, List<String>> acts = conditionActs.may(rows);
-        return rows.stream().map(it -> view(it, about, names, acts.apply(it))).toList();
+        return rows.stream().map(it -> view(it, about, names, commands.may(new ConditionContext(it, standing)))).toList();
     }
 
     private static Stream<UUID> people(FollowedCondition condition) {

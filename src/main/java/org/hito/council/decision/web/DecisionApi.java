@@ -15,8 +15,6 @@ import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -26,21 +24,13 @@ class DecisionApi {
 
     private final DecisionRegister register;
     private final DecisionViews views;
-    private final DecisionActs acts;
     private final DecisionExport export;
     private final MemberRecords members;
     private final MemberViews memberViews;
 
-    DecisionApi(
-            DecisionRegister register,
-            DecisionViews views,
-            DecisionActs acts,
-            DecisionExport export,
-            MemberRecords members,
-            MemberViews memberViews) {
+    DecisionApi(DecisionRegister register, DecisionViews views, DecisionExport export, MemberRecords members, MemberViews memberViews) {
         this.register = register;
         this.views = views;
-        this.acts = acts;
         this.export = export;
         this.members = members;
         this.memberViews = memberViews;
@@ -71,15 +61,6 @@ class DecisionApi {
     @Operation(summary = "One decision; its id is that of the round that decided")
     DecisionView decision(@PathVariable String id) {
         return views.of(register.visible(of(id)));
-    }
-
-    @PostMapping("/api/decisions/{id}/review")
-    @Operation(
-            summary = "Plans when the decision is looked at again, or, without a date, says that it was; by the chair"
-                    + " of the body or the secretary of the initiative")
-    DecisionView review(@PathVariable String id, @RequestBody(required = false) @Nullable SentReview sent) {
-        acts.review(of(id), sent == null ? new SentReview(null, null, null) : sent);
-        return decision(id);
     }
 
     @GetMapping("/api/bodies/{id}/members")

@@ -16,16 +16,13 @@ import org.hito.council.rule.Outcome;
 import org.hito.initiative.InitiativeChoice;
 import org.hito.initiative.InitiativeChoices;
 import org.hito.platform.Ids;
-import org.hito.workflow.task.ActTold;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** What was resolved, by whom and when; each decision with what stands in its place and when it is looked at again. */
 @Controller
@@ -36,8 +33,6 @@ class DecisionPages {
     private final DecisionRegister register;
     private final DecisionViews views;
     private final RoundList rounds;
-    private final DecisionActs acts;
-    private final ActTold told;
     private final DecisionExport export;
     private final MemberRecords members;
     private final MemberViews memberViews;
@@ -45,23 +40,10 @@ class DecisionPages {
     private final InitiativeChoices initiatives;
     private final ItemTitles titles;
 
-    DecisionPages(
-            DecisionRegister register,
-            DecisionViews views,
-            RoundList rounds,
-            DecisionActs acts,
-            ActTold told,
-            DecisionExport export,
-            MemberRecords members,
-            MemberViews memberViews,
-            Bodies bodies,
-            InitiativeChoices initiatives,
-            ItemTitles titles) {
+    DecisionPages(DecisionRegister register, DecisionViews views, RoundList rounds, DecisionExport export, MemberRecords members, MemberViews memberViews, Bodies bodies, InitiativeChoices initiatives, ItemTitles titles) {
         this.register = register;
         this.views = views;
         this.rounds = rounds;
-        this.acts = acts;
-        this.told = told;
         this.export = export;
         this.members = members;
         this.memberViews = memberViews;
@@ -113,19 +95,6 @@ class DecisionPages {
                 found.papersClosed() ? List.of() : rounds.get(found.id()).item().papers());
         model.addAttribute("title", titles.say(decision.title()));
         return "council/decision";
-    }
-
-    @PostMapping("/decisions/{id}/review")
-    String review(
-            @PathVariable String id,
-            @RequestParam(required = false) @Nullable String grounds,
-            @RequestParam(required = false) @Nullable String date,
-            RedirectAttributes flash) {
-        UUID decision = of(id);
-        return told.on("/decisions/" + decision, flash, () -> {
-            acts.review(decision, new SentReview(grounds, date, null));
-            return date == null || date.isBlank() ? "council.review.done" : "council.review.planned";
-        });
     }
 
     /** @param whole whether the reader waits for the count, however long it takes */

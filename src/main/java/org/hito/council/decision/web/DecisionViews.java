@@ -6,8 +6,12 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.command.ApiView;
+import org.hito.command.Commands;
 import org.hito.council.decision.ChosenOf;
 import org.hito.council.decision.Decision;
+import org.hito.council.decision.DecisionContext;
+import org.hito.council.decision.DecisionRegister;
 import org.hito.council.decision.DecisionWarnings;
 import org.hito.council.decision.ReviewDecision;
 import org.hito.council.decision.Reviewer;
@@ -20,27 +24,24 @@ import org.springframework.stereotype.Component;
 
 /** Decisions with names and in the time of the community. */
 @Component
-class DecisionViews {
-
-    private static final List<String> ACTS = List.of("review");
+class DecisionViews implements ApiView<ReviewDecision.Reviewed, DecisionView> {
 
     private final ReviewDecision review;
     private final ChosenOf chosenOf;
     private final People people;
     private final CommunityCalendar calendar;
     private final DecisionWarnings warnings;
+    private final DecisionRegister register;
+    private final Commands commands;
 
-    DecisionViews(
-            ReviewDecision review,
-            ChosenOf chosenOf,
-            People people,
-            CommunityCalendar calendar,
-            DecisionWarnings warnings) {
+    DecisionViews(ReviewDecision review, ChosenOf chosenOf, People people, CommunityCalendar calendar, DecisionWarnings warnings, DecisionRegister register, Commands commands) {
         this.warnings = warnings;
         this.review = review;
         this.chosenOf = chosenOf;
         this.people = people;
         this.calendar = calendar;
+        this.register = register;
+        this.commands = commands;
     }
 
     DecisionView of(Decision decision) {
@@ -57,9 +58,14 @@ class DecisionViews {
                         it,
                         names,
                         chosen.get(it.id()),
-                        review.permission(it, reader).isGranted() ? ACTS : List.of(),
+                        commands.may(new DecisionContext(it, reader)),
                         warned.get(it.id())))
                 .toList();
+    }
+
+    @Override
+    public DecisionView view(ReviewDecision.Reviewed result) {
+        return of(register.visible(result.decision()));
     }
 
     private Map<UUID, PersonView> names(Collection<Decision> decisions) {

@@ -2,13 +2,18 @@ package org.hito.council.overview.web;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.command.None;
 import org.hito.council.advisory.web.OpinionViews;
+import org.hito.council.body.AddBody;
 import org.hito.council.body.AddSeat;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.BodyKind;
 import org.hito.council.body.FirmPost;
+import org.hito.council.body.GiveSubstitute;
 import org.hito.council.body.Position;
 import org.hito.council.body.Seat;
+import org.hito.council.body.SeatContext;
 import org.hito.council.body.Sector;
 import org.hito.council.body.web.BodyView;
 import org.hito.council.body.web.BodyViews;
@@ -29,6 +34,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.initiative.InitiativeChoices;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
@@ -62,22 +68,10 @@ class BodyPages {
     private final SessionList sessions;
     private final SessionAccess sessionAccess;
     private final People people;
+    private final Commands commands;
+    private final CommunityCalendar calendar;
 
-    BodyPages(
-            Bodies bodies,
-            BodyViews views,
-            RoundList rounds,
-            RoundViews roundViews,
-            OpinionViews opinions,
-            InitiativeChoices choices,
-            ConditionList conditions,
-            ConditionViews conditionViews,
-            MemberRecords members,
-            MinutesList minutes,
-            MinutesViews minutesViews,
-            SessionList sessions,
-            SessionAccess sessionAccess,
-            People people) {
+    BodyPages(Bodies bodies, BodyViews views, RoundList rounds, RoundViews roundViews, OpinionViews opinions, InitiativeChoices choices, ConditionList conditions, ConditionViews conditionViews, MemberRecords members, MinutesList minutes, MinutesViews minutesViews, SessionList sessions, SessionAccess sessionAccess, People people, Commands commands, CommunityCalendar calendar) {
         this.bodies = bodies;
         this.views = views;
         this.rounds = rounds;
@@ -92,6 +86,8 @@ class BodyPages {
         this.sessions = sessions;
         this.sessionAccess = sessionAccess;
         this.people = people;
+        this.commands = commands;
+        this.calendar = calendar;
     }
 
     /** @param called words by which the initiative of a new body is looked for, where there are many */
@@ -136,11 +132,10 @@ class BodyPages {
         model.addAttribute("ballotsShown", BallotsShown.values());
         model.addAttribute("packs", views.packs());
         model.addAttribute("keeper", keeper());
-        UUID me = people.current().id();
         model.addAttribute(
-                "own",
+                "substitutable",
                 bodies.seats(body).stream()
-                        .filter(it -> it.heldBy(me))
+                        .filter(it -> commands.permits(GiveSubstitute.class, new SeatContext(it, bodies.get(body), calendar.today())))
                         .map(Seat::id)
                         .toList());
         model.addAttribute("able", able());
@@ -165,6 +160,6 @@ class BodyPages {
     }
 
     private boolean keeper() {
-        return people.current().has(Role.ADMINISTRATOR);
+        return commands.permits(AddBody.class, None.NONE);
     }
 }

@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Takes a ballot directly on its round, held against the same form as the task that asks for it. */
+/** Prepares and validates the ballot form of a round. It is the same form as that of the voting task. */
 @Component
 class BallotBox {
 
@@ -32,23 +32,14 @@ class BallotBox {
     private final FormSubmission submission;
     private final VoteOnMilestoneHandler votes;
     private final ChooseAmongHandler choices;
-    private final CastBallot castBallot;
     private final JsonMapper json;
 
-    BallotBox(
-            DeployedForms forms,
-            FormTextSource texts,
-            FormSubmission submission,
-            VoteOnMilestoneHandler votes,
-            ChooseAmongHandler choices,
-            CastBallot castBallot,
-            JsonMapper json) {
+    BallotBox(DeployedForms forms, FormTextSource texts, FormSubmission submission, VoteOnMilestoneHandler votes, ChooseAmongHandler choices, JsonMapper json) {
         this.forms = forms;
         this.texts = texts;
         this.submission = submission;
         this.votes = votes;
         this.choices = choices;
-        this.castBallot = castBallot;
         this.json = json;
     }
 
@@ -106,23 +97,20 @@ class BallotBox {
         return data;
     }
 
-    void put(Round round, SentForm sent) {
-        put(round, submission.data(sent, paper(round).schema().id()));
-    }
-
-    void put(Round round, ObjectNode data) {
+    /** Validates a ballot and returns what it says. */
+    CastBallot.Said read(Round round, SentForm sent) {
         Paper paper = paper(round);
+        ObjectNode data = submission.data(sent, paper.schema().id());
         ObjectNode accepted =
                 submission.accept(paper.schema(), data, paper.initial(), null).data();
         if (round.item().choice() == null) {
             VoteOnMilestoneForm ballot = json.treeToValue(accepted, VoteOnMilestoneForm.class);
             refuse(paper, votes.check(ballot));
-            castBallot.execute(round.id(), ballot.said());
-        } else {
-            ChooseAmongForm ballot = json.treeToValue(accepted, ChooseAmongForm.class);
-            refuse(paper, choices.check(ballot));
-            castBallot.execute(round.id(), ballot.said());
+            return ballot.said();
         }
+        ChooseAmongForm ballot = json.treeToValue(accepted, ChooseAmongForm.class);
+        refuse(paper, choices.check(ballot));
+        return ballot.said();
     }
 
     private void refuse(Paper paper, List<FieldError> errors) {

@@ -3,9 +3,12 @@ package org.hito.council.round.web;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Locale;
+import org.hito.command.Commands;
+import org.hito.command.NotACommand;
+import org.hito.command.SentForm;
+import org.hito.command.Target;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.AtSession;
-import org.hito.council.round.ResumeRound;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
@@ -15,11 +18,7 @@ import org.hito.form.FormView;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.Ids;
 import org.hito.platform.StateMoved;
-import org.hito.workflow.task.ActTold;
-import org.hito.command.SentAct;
-import org.hito.command.SentGrounds;
 import org.hito.workflow.task.TypedForm;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -40,37 +39,22 @@ class RoundPages {
     private final RoundList list;
     private final RoundViews views;
     private final BallotBox ballots;
-    private final RoundActs acts;
     private final AtSession sessions;
-    private final ActTold told;
-    private final ResumeRound resume;
     private final PassedSeats passed;
     private final ItemTitles titles;
     private final MessageSource messages;
+    private final Commands commands;
 
-    RoundPages(
-            RoundAccess access,
-            RoundList list,
-            RoundViews views,
-            BallotBox ballots,
-            RoundActs acts,
-            AtSession sessions,
-            ActTold told,
-            ResumeRound resume,
-            PassedSeats passed,
-            ItemTitles titles,
-            MessageSource messages) {
+    RoundPages(RoundAccess access, RoundList list, RoundViews views, BallotBox ballots, AtSession sessions, PassedSeats passed, ItemTitles titles, MessageSource messages, Commands commands) {
         this.access = access;
         this.list = list;
         this.views = views;
         this.ballots = ballots;
-        this.acts = acts;
         this.sessions = sessions;
-        this.told = told;
-        this.resume = resume;
         this.passed = passed;
         this.titles = titles;
         this.messages = messages;
+        this.commands = commands;
     }
 
     @GetMapping
@@ -116,7 +100,7 @@ class RoundPages {
             return again(round, model, typed, List.of(), locale);
         }
         try {
-            ballots.put(round, typed.data());
+            commands.run(SubmitBallot.class, Target.of(round.id()), new SentForm(typed.data(), null));
         } catch (FormInvalid invalid) {
             response.setStatus(invalid.status().value());
             return again(round, model, typed, invalid.fieldErrors(), locale);
@@ -141,52 +125,13 @@ class RoundPages {
     }
 
     /** The fields again, after an answer on which others depend. */
+    @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     @PostMapping("/ballot/fields")
     String fields(
             @PathVariable String id, @RequestParam MultiValueMap<String, String> params, Model model, Locale locale) {
         Round round = access.visible(Ids.of(id));
         again(round, model, typed(round, params), List.of(), locale);
         return "form/fields :: fields(form=${form})";
-    }
-
-    @PostMapping("/adjourn")
-    String adjourn(
-            @PathVariable String id,
-            @RequestParam(required = false) @Nullable String grounds,
-            @RequestParam(required = false) @Nullable String until,
-            RedirectAttributes flash) {
-        Round round = access.visible(Ids.of(id));
-        return told.on(
-                page(round), flash, "council.round.adjourned", () -> acts.adjourn(round, SentAct.of(grounds, until)));
-    }
-
-    @PostMapping("/close")
-    String close(
-            @PathVariable String id,
-            @RequestParam(required = false) @Nullable String grounds,
-            RedirectAttributes flash) {
-        Round round = access.visible(Ids.of(id));
-        return told.on(
-                page(round),
-                flash,
-                () -> acts.close(round, SentGrounds.of(grounds)).outcome() == null
-                        ? "council.round.lapsed-notice"
-                        : "council.round.closed-notice");
-    }
-
-    @PostMapping("/reopen")
-    String reopen(
-            @PathVariable String id,
-            @RequestParam(required = false) @Nullable String grounds,
-            RedirectAttributes flash) {
-        Round round = access.visible(Ids.of(id));
-        return told.on(page(round), flash, "council.round.reopened", () -> acts.reopen(round, SentGrounds.of(grounds)));
-    }
-
-    @PostMapping("/resume")
-    String resume(@PathVariable String id, RedirectAttributes flash) {
-        Round round = access.visible(Ids.of(id));
-        return told.on(page(round), flash, "council.round.resumed", () -> resume.execute(round.id()));
     }
 
     /** Whether others are told only at the end who voted what. */

@@ -1,23 +1,30 @@
 package org.hito.council.round.web;
 
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.command.ApiView;
+import org.hito.command.Commands;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.item.Item;
 import org.hito.council.round.AtSession;
 import org.hito.council.round.CastBallot.Said;
+import org.hito.council.round.ClaimRecusal;
+import org.hito.council.round.RecusalClaim;
 import org.hito.council.round.Round;
-import org.hito.council.round.RoundAct;
+import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundStanding;
 import org.hito.council.round.RoundStandings;
+import org.hito.council.round.RuleOnRecusal;
 import org.hito.council.round.VotesLeft;
 import org.hito.council.round.web.RoundView.SecretVoteView;
 import org.hito.council.rule.Choice;
@@ -35,10 +42,9 @@ import org.springframework.stereotype.Component;
 
 /** Cuts rounds to what the acting person may see, in that person's language. */
 @Component
-public class RoundViews {
+public class RoundViews implements ApiView<Round, RoundView> {
 
     private final RoundStandings standings;
-    private final List<RoundAct> acts;
     private final Bodies bodies;
     private final Initiatives initiatives;
     private final People people;
@@ -47,20 +53,11 @@ public class RoundViews {
     private final WorkingDays days;
     private final CommunityCalendar calendar;
     private final VotesLeft left;
+    private final ClaimRecusal claims;
+    private final Commands commands;
 
-    RoundViews(
-            RoundStandings standings,
-            List<RoundAct> acts,
-            Bodies bodies,
-            Initiatives initiatives,
-            People people,
-            MessageSource texts,
-            AtSession atSession,
-            WorkingDays days,
-            CommunityCalendar calendar,
-            VotesLeft left) {
+    RoundViews(RoundStandings standings, Bodies bodies, Initiatives initiatives, People people, MessageSource texts, AtSession atSession, WorkingDays days, CommunityCalendar calendar, VotesLeft left, ClaimRecusal claims, Commands commands) {
         this.standings = standings;
-        this.acts = acts.stream().sorted(Comparator.comparing(RoundAct::name)).toList();
         this.bodies = bodies;
         this.initiatives = initiatives;
         this.people = people;
@@ -69,6 +66,8 @@ public class RoundViews {
         this.days = days;
         this.calendar = calendar;
         this.left = left;
+        this.claims = claims;
+        this.commands = commands;
     }
 
     public RoundView of(Round round) {
@@ -92,6 +91,11 @@ public class RoundViews {
                 .toList();
     }
 
+    @Override
+    public RoundView view(Round round) {
+        return of(round);
+    }
+
     /** Nothing can be decided any more where the quorum is out of reach. */
     private List<Reason> possible(Round round, boolean sealed) {
         Reason missing = left.missing(round);
@@ -109,8 +113,15 @@ public class RoundViews {
         List<String> rule = sentences(round.ruleInWords());
         boolean papersClosed = reader.papersClosed(round);
         boolean sealed = reader.countIsSealed(round);
-        Set<UUID> parts =
-                acts.stream().flatMap(act -> act.on(round, reader).stream()).collect(Collectors.toSet());
+        RoundContext context = new RoundContext(round, reader);
+        SortedSet<String> may = new TreeSet<>(commands.may(context));
+        Set<UUID> parts = new HashSet<>();
+        if (may.contains("recusal") && parts.addAll(claims.claimableSeats(context))) {
+            may.add("claim");
+        }
+        if (parts.addAll(claimsToRuleOn(context))) {
+            may.add("rule");
+        }
         return new RoundView(
                 round.id(),
                 new RoundView.ItemView(
@@ -153,11 +164,16 @@ public class RoundViews {
                 secretVotes(round, papersClosed),
                 papersClosed ? List.of() : round.secretGrounds(),
                 session(round),
-                acts.stream()
-                        .filter(act -> act.permission(round, reader).isGranted())
-                        .map(RoundAct::name)
-                        .toList(),
+                List.copyOf(may),
                 parts);
+    }
+
+    private List<UUID> claimsToRuleOn(RoundContext context) {
+        return context.round().roll().stream()
+                .flatMap(seat -> seat.claims().stream())
+                .map(RecusalClaim::id)
+                .filter(it -> commands.permits(RuleOnRecusal.class, new RuleOnRecusal.ClaimOnRound(context, it)))
+                .toList();
     }
 
     /** What was written is closed to whoever has a conflict of interest, as the papers are. */

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.command.Commands;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Paper;
 import org.hito.council.round.InRoom;
@@ -16,9 +17,8 @@ import org.hito.council.round.ObjectToConsent;
 import org.hito.council.round.ProposeConsent;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
-import org.hito.council.round.RoundAct;
+import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundList;
-import org.hito.council.round.RoundStanding;
 import org.hito.council.round.RoundStandings;
 import org.hito.council.round.web.ChoiceViews;
 import org.hito.council.round.web.RoundView;
@@ -47,28 +47,18 @@ class PointViews {
     private final Attendants attendants;
     private final SessionMay may;
     private final RoundStandings standings;
-    private final ProposeConsent propose;
-    private final ObjectToConsent object;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
+    private final Commands commands;
 
-    PointViews(
-            RoundList rounds,
-            Attendants attendants,
-            SessionMay may,
-            RoundStandings standings,
-            ProposeConsent propose,
-            ObjectToConsent object,
-            CommunityCalendar calendar,
-            MessageSource texts) {
+    PointViews(RoundList rounds, Attendants attendants, SessionMay may, RoundStandings standings, CommunityCalendar calendar, MessageSource texts, Commands commands) {
         this.rounds = rounds;
         this.attendants = attendants;
         this.may = may;
         this.standings = standings;
-        this.propose = propose;
-        this.object = object;
         this.calendar = calendar;
         this.texts = texts;
+        this.commands = commands;
     }
 
     List<SessionView.PointView> of(
@@ -252,9 +242,9 @@ class PointViews {
     }
 
     private Stream<String> consents(Round round) {
-        RoundStanding reader = standings.of(round);
-        return Stream.of(propose, object)
-                .filter(it -> it.permission(round, reader).isGranted())
-                .map(RoundAct::name);
+        RoundContext context = standings.context(round);
+        return Stream.of(ProposeConsent.class, ObjectToConsent.class)
+                .filter(it -> commands.permits(it, context))
+                .map(it -> commands.definition(it).route().may());
     }
 }

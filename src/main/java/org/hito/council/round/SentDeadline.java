@@ -1,8 +1,9 @@
-package org.hito.council.round.web;
+package org.hito.council.round;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Map;
+import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,10 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param time in 24 hours, as the clocks of the community show it; the end of the day if it is left out
  * @param others keys that the act does not take
  */
-record SentDeadline(
+public record SentDeadline(
         @Nullable String date,
         @Nullable String time,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) {
-
-    static final SentDeadline NONE = new SentDeadline(null, null, null);
-}
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}

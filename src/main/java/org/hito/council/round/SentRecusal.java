@@ -1,8 +1,9 @@
-package org.hito.council.round.web;
+package org.hito.council.round;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Map;
+import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param seat of another member, who is claimed to have it; without it, one's own is declared
  * @param others keys that have no place in it
  */
-record SentRecusal(
+public record SentRecusal(
         @Nullable String grounds,
         @Nullable String seat,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) {}
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}

@@ -1,8 +1,9 @@
-package org.hito.council.round.web;
+package org.hito.council.round;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Map;
+import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param ruling upheld, the seat leaves the round
  * @param others keys that have no place in it
  */
-record SentRuling(
+public record SentRuling(
         @Schema(allowableValues = {"UPHELD", "DISMISSED"}) @Nullable String ruling,
         @Nullable String grounds,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) {
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {
 
     enum Choice {
         UPHELD,

@@ -1,4 +1,4 @@
-package org.hito.council.election.process;
+package org.hito.council.election;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,55 +14,35 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.body.Seat;
 import org.hito.council.election.AskToChoose;
-import org.hito.council.election.process.AskToChooseForm.About;
-import org.hito.council.election.process.AskToChooseForm.BallotKind;
-import org.hito.council.election.process.AskToChooseForm.Way;
+import org.hito.council.election.AskToChooseForm.About;
+import org.hito.council.election.AskToChooseForm.BallotKind;
+import org.hito.council.election.AskToChooseForm.Way;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.Tie;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.command.SentForm;
-import org.hito.workflow.task.StartForm;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
-/** The form with which whoever convenes a body asks it to choose. */
+/** Prepares, validates and reads the form of {@link AskToChoose}. */
 @Component
-public class AskToChooseStart implements StartForm {
+class ChoiceForms {
 
-    private static final String FORM = "ask-to-choose";
-
-    private final StartForms forms;
-    private final AskToChoose ask;
     private final Bodies bodies;
     private final People people;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
     private final JsonMapper json;
 
-    AskToChooseStart(
-            StartForms forms,
-            AskToChoose ask,
-            Bodies bodies,
-            People people,
-            CommunityCalendar calendar,
-            MessageSource texts,
-            JsonMapper json) {
-        this.forms = forms;
-        this.ask = ask;
+    ChoiceForms(Bodies bodies, People people, CommunityCalendar calendar, MessageSource texts, JsonMapper json) {
         this.bodies = bodies;
         this.people = people;
         this.calendar = calendar;
@@ -70,18 +50,7 @@ public class AskToChooseStart implements StartForm {
         this.json = json;
     }
 
-    @Override
-    public String formId() {
-        return FORM;
-    }
-
-    @Override
-    public FormPrefill prefill(@Nullable UUID about) {
-        if (about == null) {
-            throw new BadInput("problem.missing", "body");
-        }
-        Body body = bodies.get(about);
-        ask.permission(body).require();
+    FormPrefill prefill(Body body) {
         Locale locale = LocaleContextHolder.getLocale();
         return new FormPrefill(
                 json.createObjectNode()
@@ -90,7 +59,7 @@ public class AskToChooseStart implements StartForm {
                         .put("ballot", BallotKind.OPEN.name()),
                 Map.of(
                         "seats",
-                        names(about).entrySet().stream()
+                        names(body.id()).entrySet().stream()
                                 .map(it -> new FormOption(it.getKey().toString(), it.getValue()))
                                 .toList(),
                         "ways",
@@ -123,34 +92,7 @@ public class AskToChooseStart implements StartForm {
                         java.util.LinkedHashMap::new));
     }
 
-    /** The form as it is handed out to the acting person. */
-    public TaskForms.Handed handed(UUID body) {
-        return forms.handed(FORM, body);
-    }
-
-    /** What a client sent, which may hold the data of the form and nothing else. */
-    @Transactional
-    public UUID submitted(UUID body, SentForm sent) {
-        return submitted(body, forms.data(FORM, sent));
-    }
-
-    /** @return the item */
-    @Transactional
-    public UUID submitted(UUID body, ObjectNode sent) {
-        AskToChooseForm form = forms.accept(handed(body), sent, null, AskToChooseForm.class, this::wrong)
-                .form();
-        boolean secret = form.ballot() == BallotKind.SECRET;
-        return ask.execute(
-                body,
-                new AskToChoose.Asked(
-                        form.title().strip(),
-                        form.text().strip(),
-                        choice(body, form),
-                        form.way() == Way.WRITING,
-                        secret));
-    }
-
-    private Choice choice(UUID body, AskToChooseForm form) {
+    Choice choice(UUID body, AskToChooseForm form) {
         if (form.about() == About.CHAIR) {
             Map<UUID, String> names = names(body);
             return new Choice(
@@ -173,12 +115,12 @@ public class AskToChooseStart implements StartForm {
                 null);
     }
 
-    private List<FieldError> wrong(Answers answers) {
+    List<FieldError> errors(Answers answers) {
         List<FieldError> errors = new ArrayList<>();
         answers.text("about")
                 .map(About::valueOf)
                 .ifPresent(
-                        it -> errors.addAll(it == About.CHAIR ? wrongWithChair(answers) : wrongWithOptions(answers)));
+                        it -> errors.addAll(it == About.CHAIR ? chairErrors(answers) : optionErrors(answers)));
         if (answers.text("ballot").filter(BallotKind.SECRET.name()::equals).isPresent()
                 && answers.text("tie").filter(Tie.CHAIR.name()::equals).isPresent()) {
             errors.add(FieldError.byRule("tie", "secret"));
@@ -186,7 +128,7 @@ public class AskToChooseStart implements StartForm {
         return errors;
     }
 
-    private List<FieldError> wrongWithChair(Answers answers) {
+    private List<FieldError> chairErrors(Answers answers) {
         List<FieldError> errors = new ArrayList<>();
         if (answers.data().path("candidates").size() < 2) {
             errors.add(new FieldError("candidates", "min", Map.of("kind", "choice", "limit", 2)));
@@ -195,7 +137,7 @@ public class AskToChooseStart implements StartForm {
         return errors;
     }
 
-    private static List<FieldError> wrongWithOptions(Answers answers) {
+    private static List<FieldError> optionErrors(Answers answers) {
         List<FieldError> errors = new ArrayList<>();
         List<Answers> options = answers.rows("options");
         Set<String> known = new HashSet<>();

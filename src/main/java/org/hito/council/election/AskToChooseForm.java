@@ -1,4 +1,4 @@
-package org.hito.council.election.process;
+package org.hito.council.election;
 
 import java.time.LocalDate;
 import java.util.List;

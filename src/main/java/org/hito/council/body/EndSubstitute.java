@@ -1,0 +1,49 @@
+package org.hito.council.body;
+
+import java.time.LocalDate;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+
+/** The holder of a seat or the administrator removes its substitute, from today on. */
+@CommandRoute(
+        name = "end-substitute",
+        summary = "Remove the substitute of a seat",
+        page = "/bodies/{id}/seats/{seat}/substitute/end",
+        api = "DELETE /api/bodies/{id}/seats/{seat}/substitute",
+        operation = "body_endSubstitute",
+        notice = "council.substitute.ended",
+        errors = CommandRoute.Errors.ALL)
+public class EndSubstitute implements ButtonCommand<SeatContext, Body> {
+
+    private final Administration administration;
+    private final BodyTable table;
+    private final BodyTrail trail;
+
+    EndSubstitute(Administration administration, BodyTable table, BodyTrail trail) {
+        this.administration = administration;
+        this.table = table;
+        this.trail = trail;
+    }
+
+    @Override
+    public Permission permission(SeatContext context) {
+        return administration.orHolderOf(context.seat());
+    }
+
+    @Override
+    public Permission precondition(SeatContext context) {
+        return Permission.granted().unless(context.seat().substitute() == null, () -> new StateMoved("problem.no-substitute"));
+    }
+
+    @Override
+    public Body execute(SeatContext context) {
+        end(context.seat(), context.today().minusDays(1));
+        return context.body();
+    }
+
+    void end(Seat seat, LocalDate lastDay) {
+        table.endSubstitute(seat.id(), lastDay).forEach(it -> trail.substituteTaken(seat, it, lastDay));
+    }
+}

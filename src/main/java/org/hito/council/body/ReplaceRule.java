@@ -1,0 +1,34 @@
+package org.hito.council.body;
+
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.council.rule.CouncilRule;
+import org.hito.platform.Permission;
+
+/** Changes a body's rule from today on, and returns the body. */
+@CommandRoute(
+        name = "replace-rule",
+        summary = "Change a body's rule from today on",
+        api = "PUT /api/bodies/{id}/settings",
+        operation = "body_change")
+public class ReplaceRule implements InputCommand<Body, CouncilRule, None> {
+
+    private final ChangeRule changeRule;
+
+    ReplaceRule(ChangeRule changeRule) {
+        this.changeRule = changeRule;
+    }
+
+    @Override
+    public Permission permission(Body body) {
+        return changeRule.permission(body);
+    }
+
+    @Override
+    public None execute(Body body, CouncilRule rule, InputCheck check) {
+        changeRule.execute(body, new ChangeRule.NewRule(rule, null), check);
+        return None.NONE;
+    }
+}

@@ -1,0 +1,27 @@
+package org.hito.council.body;
+
+import org.hito.platform.BadInput;
+import org.hito.platform.UnseenCharacters;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the required fields of commands on bodies. A missing field is a bad request. */
+final class RequiredFields {
+
+    private static final int MAX_LENGTH = 200;
+
+    private RequiredFields() {}
+
+    static String text(@Nullable String value, String field) {
+        if (value == null || value.isBlank() || value.length() > MAX_LENGTH || UnseenCharacters.inLine(value)) {
+            throw new BadInput("problem.missing", field);
+        }
+        return value.strip();
+    }
+
+    static <T> T value(@Nullable T value, String field) {
+        if (value == null) {
+            throw new BadInput("problem.missing", field);
+        }
+        return value;
+    }
+}
