@@ -56,6 +56,7 @@ import org.springframework.test.context.TestExecutionListeners;
     As.class,
     AwaitStartupJobs.class,
     Community.class,
+    CouncilCommands.class,
     CouncilScene.class,
     CreationScene.class,
     ExecutorTurn.class,
