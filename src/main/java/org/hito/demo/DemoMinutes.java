@@ -1,8 +1,11 @@
 package org.hito.demo;
 
 import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.council.minutes.ApproveMinutes;
 import org.hito.council.minutes.MinutesList;
+import org.hito.council.minutes.SentSignature;
 import org.hito.council.minutes.SignMinutes;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
@@ -18,27 +21,25 @@ class DemoMinutes {
 
     private final DemoActs acts;
     private final MinutesList list;
-    private final ApproveMinutes approve;
-    private final SignMinutes sign;
+    private final Commands runner;
 
-    DemoMinutes(DemoActs acts, MinutesList list, ApproveMinutes approve, SignMinutes sign) {
+    DemoMinutes(DemoActs acts, MinutesList list, Commands runner) {
         this.acts = acts;
         this.list = list;
-        this.approve = approve;
-        this.sign = sign;
+        this.runner = runner;
     }
 
     /** The chair approves what was drafted and signs it. */
     void approve(UUID body, String statement) {
         UUID drafted = last(body);
-        acts.run(CHAIR, () -> approve.execute(drafted));
-        acts.run(CHAIR, () -> sign.execute(drafted, PASSWORD, statement));
+        acts.run(CHAIR, () -> runner.run(ApproveMinutes.class, Target.of(drafted)));
+        acts.run(CHAIR, () -> runner.run(SignMinutes.class, Target.of(drafted), new SentSignature(PASSWORD, statement, null)));
     }
 
     /** With the second signature they are closed. */
     void close(UUID body, String statement) {
         UUID drafted = last(body);
-        acts.run(SECRETARY, () -> sign.execute(drafted, PASSWORD, statement));
+        acts.run(SECRETARY, () -> runner.run(SignMinutes.class, Target.of(drafted), new SentSignature(PASSWORD, statement, null)));
     }
 
     private UUID last(UUID body) {

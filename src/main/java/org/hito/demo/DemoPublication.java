@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.demo.DatedActs.Act;
 import org.hito.demo.Story.Spoken;
 import org.hito.demo.Story.Telling;
@@ -11,6 +13,7 @@ import org.hito.operation.outreach.RecordCommunication;
 import org.hito.publication.version.PageVersion;
 import org.hito.publication.version.PreparePage;
 import org.hito.publication.version.SubmitPage;
+import org.hito.workflow.task.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
@@ -25,21 +28,16 @@ class DemoPublication {
 
     private final DemoActs acts;
     private final DemoInitiatives initiatives;
-    private final PreparePage prepare;
-    private final SubmitPage submit;
     private final RecordCommunication record;
+    private final FormCommands commands;
+    private final Commands runner;
 
-    DemoPublication(
-            DemoActs acts,
-            DemoInitiatives initiatives,
-            PreparePage prepare,
-            SubmitPage submit,
-            RecordCommunication record) {
+    DemoPublication(DemoActs acts, DemoInitiatives initiatives, RecordCommunication record, FormCommands commands, Commands runner) {
         this.acts = acts;
         this.initiatives = initiatives;
-        this.prepare = prepare;
-        this.submit = submit;
         this.record = record;
+        this.commands = commands;
+        this.runner = runner;
     }
 
     Way of(Telling told) {
@@ -59,9 +57,9 @@ class DemoPublication {
     private void submitted(Telling told) {
         UUID initiative = initiatives.named(told.initiative());
         ObjectNode data = told.data().deepCopy();
-        data.set(FIGURES, prepare.handed(initiative).initial().get(FIGURES));
-        PageVersion made = prepare.submitted(initiative, data);
-        submit.execute(initiative, made.number());
+        data.set(FIGURES, commands.form(PreparePage.class, initiative).initial().get(FIGURES));
+        PageVersion made = commands.submit(PreparePage.class, initiative, data);
+        runner.run(SubmitPage.class, Target.of(initiative).with("number", made.number()));
     }
 
     private void approved(Telling told) {

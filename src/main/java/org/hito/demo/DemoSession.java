@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.council.body.Bodies;
 import org.hito.council.item.Item;
 import org.hito.council.round.AgendaItems;
@@ -22,6 +24,7 @@ import org.hito.council.session.ConveneSession;
 import org.hito.council.session.CountPoint;
 import org.hito.council.session.NoticePeriod;
 import org.hito.council.session.OpenPoint;
+import org.hito.council.session.SentWords;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionList;
 import org.hito.council.session.SessionMode;
@@ -60,33 +63,13 @@ class DemoSession {
     private final ConveneSession convene;
     private final SessionList sessions;
     private final TakeAttendance attendance;
-    private final OpenPoint open;
     private final CastBallot cast;
     private final Recuse recuse;
     private final ShowHands showHands;
-    private final CountPoint count;
-    private final CloseSession close;
     private final CommunityCalendar calendar;
+    private final Commands runner;
 
-    DemoSession(
-            DemoActs acts,
-            DemoMinutes minutes,
-            RoundList rounds,
-            DemoBodies bodies,
-            Bodies councils,
-            AgendaItems items,
-            DemoInitiatives initiatives,
-            NoticePeriod notice,
-            ConveneSession convene,
-            SessionList sessions,
-            TakeAttendance attendance,
-            OpenPoint open,
-            CastBallot cast,
-            Recuse recuse,
-            ShowHands showHands,
-            CountPoint count,
-            CloseSession close,
-            CommunityCalendar calendar) {
+    DemoSession(DemoActs acts, DemoMinutes minutes, RoundList rounds, DemoBodies bodies, Bodies councils, AgendaItems items, DemoInitiatives initiatives, NoticePeriod notice, ConveneSession convene, SessionList sessions, TakeAttendance attendance, CastBallot cast, Recuse recuse, ShowHands showHands, CommunityCalendar calendar, Commands runner) {
         this.acts = acts;
         this.minutes = minutes;
         this.rounds = rounds;
@@ -98,13 +81,11 @@ class DemoSession {
         this.convene = convene;
         this.sessions = sessions;
         this.attendance = attendance;
-        this.open = open;
         this.cast = cast;
         this.recuse = recuse;
         this.showHands = showHands;
-        this.count = count;
-        this.close = close;
         this.calendar = calendar;
+        this.runner = runner;
     }
 
     Way of(Story story) {
@@ -177,7 +158,7 @@ class DemoSession {
             treat(session, point, told.points().get(point.number() - 1), seats, now);
             now = now.plus(A_POINT);
         }
-        acts.run(SECRETARY, now, () -> close.execute(session.id()));
+        acts.run(SECRETARY, now, () -> runner.run(CloseSession.class, Target.of(session.id()), SentWords.NONE));
         return now;
     }
 
@@ -205,7 +186,7 @@ class DemoSession {
         point.attendance().forEach((member, mode) -> moves.put(seat(seats, member), mode));
         acts.run(SECRETARY, begin.plus(A_MOMENT), () -> attendance.execute(id, moves));
         Instant now = begin.plus(A_MOMENT.multipliedBy(3));
-        acts.run(SECRETARY, now, () -> open.execute(id, at.number()));
+        acts.run(SECRETARY, now, () -> runner.run(OpenPoint.class, Target.of(id).with("number", at.number()), SentWords.NONE));
         if (point.hands() == null) {
             return;
         }
@@ -223,7 +204,7 @@ class DemoSession {
                 .toList();
         now = now.plus(A_MOMENT.multipliedBy(8));
         acts.run(SECRETARY, now, () -> showHands.execute(id, at.number(), hands));
-        acts.run(SECRETARY, now.plus(A_MOMENT), () -> count.execute(id, at.number()));
+        acts.run(SECRETARY, now.plus(A_MOMENT), () -> runner.run(CountPoint.class, Target.of(id).with("number", at.number())));
     }
 
     private UUID seat(List<SessionSeat> seats, String member) {

@@ -30,11 +30,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.hito.audit.CheckpointMade;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.council.minutes.ApproveMinutes;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.session.AttendanceMode;
 import org.hito.council.session.CloseSession;
 import org.hito.council.session.ConveneSession;
+import org.hito.council.session.SentWords;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionOfTask;
 import org.hito.council.session.SessionSeat;
@@ -91,13 +94,10 @@ class SmtpIT {
     TakeAttendance attendance;
 
     @Autowired
-    CloseSession close;
+    Commands runner;
 
     @Autowired
     MinutesList minutesList;
-
-    @Autowired
-    ApproveMinutes approve;
 
     @Autowired
     Addressing addressing;
@@ -471,13 +471,13 @@ class SmtpIT {
         Map<UUID, AttendanceMode> there = scene.as(chair, () -> attendance.seats(sessions.get(session))).stream()
                 .collect(Collectors.toMap(SessionSeat::seat, it -> AttendanceMode.IN_PERSON));
         scene.run(secretary, () -> attendance.execute(session, there));
-        scene.run(secretary, () -> close.execute(session));
+        scene.run(secretary, () -> runner.run(CloseSession.class, Target.of(session), SentWords.NONE));
         UUID minutes = scene.as(chair, () -> minutesList
                 .page(new MinutesList.Filter(council.body(), null, null), null, 1)
                 .items()
                 .get(0)
                 .id());
-        scene.run(chair, () -> approve.execute(minutes));
+        scene.run(chair, () -> runner.run(ApproveMinutes.class, Target.of(minutes)));
         rounds.round();
         rounds.round();
 

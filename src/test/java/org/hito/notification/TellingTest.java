@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.council.condition.ConditionDue;
 import org.hito.council.condition.ConditionLapsed;
 import org.hito.council.decision.ReviewDue;
@@ -20,6 +22,7 @@ import org.hito.council.minutes.MinutesApproved;
 import org.hito.council.minutes.MinutesDrafted;
 import org.hito.council.session.CancelSession;
 import org.hito.council.session.ConveneSession;
+import org.hito.council.session.SentWords;
 import org.hito.council.session.SessionMode;
 import org.hito.initiative.Phase;
 import org.hito.notification.NotificationScene.Before;
@@ -59,7 +62,7 @@ class TellingTest {
     ConveneSession convene;
 
     @Autowired
-    CancelSession cancel;
+    Commands runner;
 
     @Autowired
     MovableClock clock;
@@ -262,7 +265,7 @@ class TellingTest {
         });
         UUID held = convened(council, "2027-04-14T15:00:00Z");
         UUID off = convened(council, "2027-04-21T15:00:00Z");
-        scene.run(council.members().get(0), () -> cancel.execute(off, "Semana Santa"));
+        scene.run(council.members().get(0), () -> runner.run(CancelSession.class, Target.of(off), new SentWords(null, "Semana Santa", null, null, null, null)));
         rounds.round();
         clock.moveTo(Instant.parse("2027-02-11T12:01:00Z"));
         rounds.slow();

@@ -3,78 +3,74 @@ package org.hito.council.minutes;
 import java.time.Clock;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.stereotype.Component;
+import org.springframework.core.annotation.Order;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Who presided finds that the minutes say what happened; from then they are signed. */
-@Component
-public class ApproveMinutes {
+/**
+ * The person who presided approves the minutes, which can then be signed. If the request gives the digest of the text
+ * that was read, a text that has changed since is not approved.
+ */
+@Order(1)
+@CommandRoute(
+        name = "approve-minutes",
+        summary = "Approve minutes; with a digest, only if their text is unchanged",
+        page = "/minutes/{id}/approve",
+        operation = "minutes_approve",
+        query = "digest",
+        may = "approve",
+        notice = "council.minutes.approved",
+        errors = CommandRoute.Errors.ALL)
+public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
 
     private final MinutesTable table;
-    private final MinutesAccess access;
-    private final DraftActs draft;
     private final ApprovalAtSession session;
     private final Bodies bodies;
     private final MinutesTrail trail;
     private final ApplicationEventPublisher events;
     private final CurrentActor currentActor;
     private final Clock clock;
+    private final DraftDesk desk;
 
-    ApproveMinutes(
-            MinutesTable table,
-            MinutesAccess access,
-            DraftActs draft,
-            ApprovalAtSession session,
-            Bodies bodies,
-            MinutesTrail trail,
-            ApplicationEventPublisher events,
-            CurrentActor currentActor,
-            Clock clock) {
+    ApproveMinutes(MinutesTable table, ApprovalAtSession session, Bodies bodies, MinutesTrail trail, ApplicationEventPublisher events, CurrentActor currentActor, Clock clock, DraftDesk desk) {
         this.table = table;
-        this.access = access;
-        this.draft = draft;
         this.session = session;
         this.bodies = bodies;
         this.trail = trail;
         this.events = events;
         this.currentActor = currentActor;
         this.clock = clock;
+        this.desk = desk;
     }
 
-    Permission permission(Minutes minutes, MinutesStanding standing) {
-        Permission own = Permission.granted()
-                .unless(!standing.is(SignsAs.CHAIR), () -> new NotAllowed("problem.minutes-only.CHAIR"))
-                .unless(
-                        minutes.status() != MinutesStatus.DRAFT,
-                        () -> new StateMoved("problem.minutes-are." + minutes.status()));
-        // Asked of those alone who could approve: start pages ask for every draft.
-        return own.isGranted() ? own.and(session.alone(minutes)).and(draft.approval(minutes)) : own;
+    @Override
+    public Permission permission(MinutesContext context) {
+        Minutes minutes = context.minutes();
+        Permission ready = Permission.granted()
+                .unless(!context.standing().is(SignsAs.CHAIR), () -> new NotAllowed("problem.minutes-only.CHAIR"))
+                .and(context.statusIs(MinutesStatus.DRAFT));
+        // The start page checks every draft, so the remaining queries run only for the chair.
+        return ready.isGranted() ? ready.and(session.alone(minutes)).and(desk.heard(minutes, false)) : ready;
     }
 
-    @Transactional
-    public void execute(UUID id) {
-        execute(id, null);
-    }
-
-    /** @param read digest of the text that was read, or null: words that came in since are not approved unread */
-    @Transactional
-    public void execute(UUID id, @Nullable String read) {
-        Minutes minutes = access.lock(id);
-        permission(minutes, access.standing(minutes))
-                .unless(
-                        read != null && !read.equals(minutes.digest()),
-                        () -> StateMoved.slip("problem.minutes-reworded"))
-                .require();
-        approve(minutes, new Minutes.Approval(currentActor.person(), clock.instant(), null));
+    @Override
+    public None execute(MinutesContext context) {
+        String read = context.target().parameter("digest");
+        if (read != null && !read.equals(context.minutes().digest())) {
+            throw StateMoved.slip("problem.minutes-reworded");
+        }
+        approve(context.minutes(), new Minutes.Approval(currentActor.person(), clock.instant(), null));
+        return None.NONE;
     }
 
     /** The body itself has carried them at a session; whoever is in its chair stands for it. */

@@ -1,57 +1,64 @@
 package org.hito.council.minutes;
 
 import java.time.Clock;
-import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.core.annotation.Order;
 
-/** Members say what is missing or wrong in a draft, as long as they are asked. */
-@Component
-public class CommentOnDraft {
+/** A member or attendee comments on a point of a draft during the comment period. */
+@Order(6)
+@CommandRoute(
+        name = "comment-on-minutes",
+        summary = "Comment on a point of a draft",
+        page = "/minutes/{id}/points/{number:int}/comments",
+        operation = "draft_comment",
+        optionalBody = true,
+        may = "comment",
+        customPage = true)
+public class CommentOnDraft implements InputCommand<MinutesContext, SentComment, DraftId> {
+
+    private static final int MAX_TEXT = 4_000;
 
     private final DraftDesk desk;
     private final CommentTable table;
     private final DraftReaders readers;
     private final DraftTrail trail;
-    private final MinutesAccess access;
     private final Clock clock;
 
-    CommentOnDraft(
-            DraftDesk desk,
-            CommentTable table,
-            DraftReaders readers,
-            DraftTrail trail,
-            MinutesAccess access,
-            Clock clock) {
+    CommentOnDraft(DraftDesk desk, CommentTable table, DraftReaders readers, DraftTrail trail, Clock clock) {
         this.desk = desk;
         this.table = table;
         this.readers = readers;
         this.trail = trail;
-        this.access = access;
         this.clock = clock;
     }
 
-    Permission permission(Minutes minutes, MinutesStanding standing) {
-        return Permission.granted()
-                .unless(
-                        minutes.status() != MinutesStatus.DRAFT,
-                        () -> new StateMoved("problem.minutes-are." + minutes.status()))
-                .unless(!desk.open(minutes), () -> new StateMoved("problem.minutes-not-in-comments"))
-                .unless(
-                        !readers.of(minutes).contains(standing.person()),
-                        () -> new NotAllowed("problem.minutes-not-commented-by"));
+    /** The precondition checks the user, so that a closed comment period is reported to every reader alike. */
+    @Override
+    public Permission permission(MinutesContext context) {
+        return Permission.granted();
     }
 
-    @Transactional
-    public void execute(UUID id, int number, String text) {
-        Minutes minutes = access.lock(id);
-        MinutesStanding standing = access.standing(minutes);
-        permission(minutes, standing).require();
-        DraftPoint point = desk.point(id, number);
-        table.add(new DraftComment(point.id(), standing.person(), text, clock.instant()));
-        trail.commented(minutes, number, text);
+    @Override
+    public Permission precondition(MinutesContext context) {
+        Minutes minutes = context.minutes();
+        Permission open = context.statusIs(MinutesStatus.DRAFT).unless(!desk.open(minutes), () -> new StateMoved("problem.minutes-not-in-comments"));
+        return open.unless(
+                open.isGranted() && !readers.of(minutes).contains(context.standing().person()),
+                () -> new NotAllowed("problem.minutes-not-commented-by"));
+    }
+
+    @Override
+    public DraftId execute(MinutesContext context, SentComment input, InputCheck check) {
+        String text = check.text("text", input.text(), MAX_TEXT);
+        check.validate();
+        DraftPoint point = desk.point(context);
+        table.add(new DraftComment(point.id(), context.standing().person(), text, clock.instant()));
+        trail.commented(context.minutes(), point.number(), text);
+        return new DraftId(point.minutes());
     }
 }

@@ -2,6 +2,7 @@ package org.hito.council.minutes;
 
 import java.util.List;
 import java.util.Map;
+import org.hito.command.Commands;
 import org.hito.platform.CurrentActor;
 import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
@@ -13,17 +14,16 @@ class CommentsAwaited implements AwaitedActs {
 
     private final CommentTable table;
     private final MinutesList list;
-    private final MinutesAccess access;
-    private final DraftDesk desk;
     private final CurrentActor currentActor;
+    private final MinutesContext.Loader contexts;
+    private final Commands commands;
 
-    CommentsAwaited(
-            CommentTable table, MinutesList list, MinutesAccess access, DraftDesk desk, CurrentActor currentActor) {
+    CommentsAwaited(CommentTable table, MinutesList list, CurrentActor currentActor, MinutesContext.Loader contexts, Commands commands) {
         this.table = table;
         this.list = list;
-        this.access = access;
-        this.desk = desk;
         this.currentActor = currentActor;
+        this.contexts = contexts;
+        this.commands = commands;
     }
 
     @Override
@@ -31,7 +31,7 @@ class CommentsAwaited implements AwaitedActs {
         return table.unanswered(currentActor.person()).stream()
                 .flatMap(it -> list.find(it.minutes()).stream()
                         .filter(minutes ->
-                                desk.permission(minutes, access.standing(minutes)).isGranted())
+                                commands.permits(WordPoint.class, contexts.of(minutes)))
                         .map(minutes -> line(minutes, it.comments())))
                 .toList();
     }

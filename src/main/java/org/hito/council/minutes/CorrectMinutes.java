@@ -7,6 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.Redirect;
 import org.hito.council.minutes.MinutesText.Fact;
 import org.hito.council.minutes.MinutesText.Part;
 import org.hito.platform.CommunityCalendar;
@@ -15,15 +19,28 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.MessageSource;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpStatus;
 
-/** The secretary corrects signed minutes by additional ones, with the next number of the body; both name each other. */
-@Component
-public class CorrectMinutes {
+/**
+ * The secretary corrects signed minutes with additional ones, which get the body's next number. Both link to each
+ * other.
+ */
+@Order(3)
+@CommandRoute(
+        name = "correct-minutes",
+        summary = "Correct signed minutes with additional ones",
+        page = "/minutes/{id}/corrections",
+        operation = "minutes_correct",
+        status = HttpStatus.CREATED,
+        optionalBody = true,
+        may = "correct",
+        notice = "council.minutes.corrected-notice")
+public class CorrectMinutes implements InputCommand<MinutesContext, SentCorrection, MinutesId> {
+
+    private static final int MAX_TEXT = 20_000;
 
     private final MinutesTable table;
-    private final MinutesAccess access;
     private final CanonicalText canonical;
     private final MinutesTrail trail;
     private final MessageSource texts;
@@ -31,17 +48,8 @@ public class CorrectMinutes {
     private final ApplicationEventPublisher events;
     private final Clock clock;
 
-    CorrectMinutes(
-            MinutesTable table,
-            MinutesAccess access,
-            CanonicalText canonical,
-            MinutesTrail trail,
-            MessageSource texts,
-            CommunityCalendar calendar,
-            ApplicationEventPublisher events,
-            Clock clock) {
+    CorrectMinutes(MinutesTable table, CanonicalText canonical, MinutesTrail trail, MessageSource texts, CommunityCalendar calendar, ApplicationEventPublisher events, Clock clock) {
         this.table = table;
-        this.access = access;
         this.canonical = canonical;
         this.trail = trail;
         this.texts = texts;
@@ -50,17 +58,21 @@ public class CorrectMinutes {
         this.clock = clock;
     }
 
-    Permission permission(Minutes minutes, MinutesStanding standing) {
-        return Permission.granted()
-                .unless(!standing.is(SignsAs.SECRETARY), () -> new NotAllowed("problem.minutes-only.SECRETARY"))
-                .unless(minutes.status() != MinutesStatus.SIGNED, () -> new StateMoved("problem.minutes-not-signed"));
+    @Override
+    public Permission permission(MinutesContext context) {
+        return Permission.granted().unless(!context.standing().is(SignsAs.SECRETARY), () -> new NotAllowed("problem.minutes-only.SECRETARY"));
     }
 
-    /** @return id of the additional minutes */
-    @Transactional
-    public UUID execute(UUID id, String words) {
-        Minutes corrected = access.lock(id);
-        permission(corrected, access.standing(corrected)).require();
+    @Override
+    public Permission precondition(MinutesContext context) {
+        return Permission.granted().unless(context.minutes().status() != MinutesStatus.SIGNED, () -> new StateMoved("problem.minutes-not-signed"));
+    }
+
+    @Override
+    public MinutesId execute(MinutesContext context, SentCorrection input, InputCheck check) {
+        String words = check.text("text", input.text(), MAX_TEXT);
+        check.validate();
+        Minutes corrected = context.minutes();
         Instant now = clock.instant();
         int number = table.nextNumber(corrected.body());
         MinutesText spanish = write(corrected, number, words, now, DraftMinutes.SPANISH);
@@ -88,7 +100,17 @@ public class CorrectMinutes {
         table.add(additional);
         trail.corrected(additional, link, words, canonical.digest(english));
         events.publishEvent(new MinutesDrafted(additional.id(), additional.body()));
-        return additional.id();
+        return new MinutesId(additional.id());
+    }
+
+    @Override
+    public Redirect redirect(MinutesContext context, MinutesId created, Redirect standard) {
+        return standard.to("/minutes/" + created.id());
+    }
+
+    @Override
+    public String location(MinutesId created) {
+        return "/api/minutes/" + created.id();
     }
 
     private MinutesText write(Minutes corrected, int number, String words, Instant now, Locale language) {

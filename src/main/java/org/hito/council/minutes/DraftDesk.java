@@ -1,5 +1,6 @@
 package org.hito.council.minutes;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -8,7 +9,6 @@ import java.util.UUID;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.minutes.MinutesText.Part;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
@@ -58,30 +58,28 @@ public class DraftDesk {
         this.moments = moments;
     }
 
-    /** Leave to change the words of minutes: for those who will sign them, as long as they are a draft. */
-    Permission permission(Minutes minutes, MinutesStanding standing) {
-        return Permission.granted()
-                .unless(standing.signs().isEmpty(), () -> new NotAllowed("problem.minutes-not-worded-by"))
-                .unless(
-                        minutes.status() != MinutesStatus.DRAFT,
-                        () -> new StateMoved("problem.minutes-are." + minutes.status()))
-                .unless(
-                        minutes.status() == MinutesStatus.DRAFT && !table.has(minutes.id()),
-                        () -> new StateMoved("problem.minutes-without-words"))
-                .and(session.wording(minutes));
+    /** Whether the text of the minutes can still be changed. */
+    Permission editable(MinutesContext context) {
+        Minutes minutes = context.minutes();
+        Permission draft = context.statusIs(MinutesStatus.DRAFT);
+        return draft.isGranted()
+                ? draft.unless(!table.has(minutes.id()), () -> new StateMoved("problem.minutes-without-words")).and(session.wording(minutes))
+                : draft;
     }
 
-    /** The point, if the acting person sees its minutes. */
-    DraftPoint seen(UUID point) {
-        DraftPoint found = table.point(point).orElseThrow(DraftDesk::unknown);
-        access.visible(found.minutes());
-        return found;
+    /** The point with this id. The caller checks access to its minutes. */
+    DraftPoint point(UUID id) {
+        return table.point(id).orElseThrow(DraftDesk::unknown);
     }
 
-    /** The point of minutes that the acting person sees. */
-    public DraftPoint point(UUID minutes, int number) {
-        access.visible(minutes);
-        return table.point(minutes, number).orElseThrow(DraftDesk::unknown);
+    /** The point that the request names. */
+    DraftPoint point(MinutesContext context) {
+        return table.point(context.minutes().id(), context.pointNumber()).orElseThrow(DraftDesk::unknown);
+    }
+
+    /** The last day for comments, while they are being accepted. */
+    public Optional<LocalDate> commentsUntil(Minutes minutes) {
+        return open(minutes) ? sharing(minutes).map(Sharing::until) : Optional.empty();
     }
 
     /** In the order of the minutes, which the acting person sees. */

@@ -2,7 +2,9 @@ package org.hito.council.minutes;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import org.hito.command.Commands;
 import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -14,12 +16,14 @@ class MinutesAwaited implements AwaitedActs {
 
     private final JdbcClient jdbc;
     private final MinutesTable table;
-    private final MinutesMay may;
+    private final MinutesContext.Loader contexts;
+    private final Commands commands;
 
-    MinutesAwaited(JdbcClient jdbc, MinutesTable table, MinutesMay may) {
+    MinutesAwaited(JdbcClient jdbc, MinutesTable table, MinutesContext.Loader contexts, Commands commands) {
         this.jdbc = jdbc;
         this.table = table;
-        this.may = may;
+        this.contexts = contexts;
+        this.commands = commands;
     }
 
     @Override
@@ -28,8 +32,15 @@ class MinutesAwaited implements AwaitedActs {
                 .query(UUID.class)
                 .list();
         return table.all(unsigned).stream()
-                .flatMap(minutes -> may.awaited(minutes).stream().map(act -> line(minutes, act)))
+                .flatMap(minutes -> awaited(contexts.of(minutes)).stream().map(act -> line(minutes, act)))
                 .toList();
+    }
+
+    private Optional<String> awaited(MinutesContext context) {
+        if (commands.permits(ApproveMinutes.class, context)) {
+            return Optional.of("approve");
+        }
+        return commands.permits(SignMinutes.class, context) ? Optional.of("sign") : Optional.empty();
     }
 
     private static AwaitedAct line(Minutes minutes, String act) {

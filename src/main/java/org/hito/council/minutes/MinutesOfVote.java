@@ -2,6 +2,7 @@ package org.hito.council.minutes;
 
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.command.Commands;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.platform.PastMoment;
@@ -18,16 +19,15 @@ public class MinutesOfVote {
     private final MinutesTable table;
     private final MinutesAccess access;
     private final RoundList rounds;
-    private final TellWrittenVote tell;
     private final WrittenVotes votes;
+    private final Commands commands;
 
-    MinutesOfVote(
-            MinutesTable table, MinutesAccess access, RoundList rounds, TellWrittenVote tell, WrittenVotes votes) {
+    MinutesOfVote(MinutesTable table, MinutesAccess access, RoundList rounds, WrittenVotes votes, Commands commands) {
         this.table = table;
         this.access = access;
         this.rounds = rounds;
-        this.tell = tell;
         this.votes = votes;
+        this.commands = commands;
     }
 
     /** How many votes in writing of that body the reader can have minutes written of; none on an earlier day, where nobody writes. */
@@ -49,6 +49,6 @@ public class MinutesOfVote {
                     .orElse(null);
         }
         Round round = rounds.get(id);
-        return tell.permission(round).isGranted() ? new Told(null, "/minutes#votes-title") : null;
+        return commands.permits(TellWrittenVote.class, round) ? new Told(null, "/minutes#votes-title") : null;
     }
 }

@@ -3,36 +3,54 @@ package org.hito.council.minutes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
-/** Chair or secretary tell the points in another order than the agenda; each keeps its number. */
-@Component
-public class MovePoint {
+/**
+ * Moves a point to another position in the draft. It keeps its agenda number. A position out of range means the first
+ * or the last one.
+ */
+@CommandRoute(
+        name = "move-point",
+        summary = "Move a point to another position in the draft",
+        page = "/minutes/{id}/points/{number:int}/place",
+        operation = "draft_place",
+        notice = "council.draft.moved",
+        back = "/minutes/{id}/draft",
+        errors = CommandRoute.Errors.ALL)
+public class MovePoint implements InputCommand<MinutesContext, SentPlace, DraftId> {
 
     private final DraftDesk desk;
     private final DraftTable table;
-    private final MinutesAccess access;
 
-    MovePoint(DraftDesk desk, DraftTable table, MinutesAccess access) {
+    MovePoint(DraftDesk desk, DraftTable table) {
         this.desk = desk;
         this.table = table;
-        this.access = access;
     }
 
-    Permission permission(Minutes minutes, MinutesStanding standing) {
-        return desk.permission(minutes, standing);
+    @Override
+    public Permission permission(MinutesContext context) {
+        return context.editor();
     }
 
-    /** @param place from 1; one before the first or behind the last is the first or the last */
-    @Transactional
-    public void execute(UUID id, int number, int place) {
-        Minutes minutes = access.lock(id);
-        permission(minutes, access.standing(minutes)).require();
-        DraftPoint moved = desk.point(id, number);
-        List<DraftPoint> order = new ArrayList<>(table.points(id));
+    @Override
+    public Permission precondition(MinutesContext context) {
+        return desk.editable(context);
+    }
+
+    @Override
+    public DraftId execute(MinutesContext context, SentPlace input, InputCheck check) {
+        check.validate();
+        Integer place = input.place();
+        if (place == null) {
+            throw new BadInput("problem.point-without-place");
+        }
+        Minutes minutes = context.minutes();
+        DraftPoint moved = desk.point(context);
+        List<DraftPoint> order = new ArrayList<>(table.points(minutes.id()));
         order.remove(moved);
         order.add(Math.max(0, Math.min(place - 1, order.size())), moved);
         for (int i = 0; i < order.size(); i++) {
@@ -40,7 +58,8 @@ public class MovePoint {
         }
         int now = order.indexOf(moved) + 1;
         if (now != moved.place()) {
-            desk.follow(minutes, RewordMinutes.Change.REARRANGED, Map.of("point", number, "place", now));
+            desk.follow(minutes, RewordMinutes.Change.REARRANGED, Map.of("point", moved.number(), "place", now));
         }
+        return new DraftId(minutes.id());
     }
 }

@@ -5,45 +5,48 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.Notices;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.core.annotation.Order;
 
-/** Chair or secretary ask for comments until a day; another day takes the place of the first. Until it is over nobody approves. */
-@Component
-public class ShareDraft {
+/**
+ * Asks the members to comment on a draft until a given day, which replaces any earlier deadline. The draft cannot be
+ * approved before that day has passed.
+ */
+@Order(5)
+@CommandRoute(
+        name = "share-minutes",
+        summary = "Ask the members to comment on a draft",
+        page = "/minutes/{id}/sharing",
+        operation = "draft_share",
+        optionalBody = true,
+        may = "share",
+        notice = "council.draft.shared",
+        back = "/minutes/{id}/draft",
+        errors = CommandRoute.Errors.ALL)
+public class ShareDraft implements InputCommand<MinutesContext, SentSharing, DraftId> {
 
     private final DraftDesk desk;
     private final CommentTable table;
     private final DraftReaders readers;
     private final DraftTrail trail;
-    private final MinutesAccess access;
     private final Notices notices;
     private final ApplicationEventPublisher events;
     private final CommunityCalendar calendar;
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    ShareDraft(
-            DraftDesk desk,
-            CommentTable table,
-            DraftReaders readers,
-            DraftTrail trail,
-            MinutesAccess access,
-            Notices notices,
-            ApplicationEventPublisher events,
-            CommunityCalendar calendar,
-            CurrentActor currentActor,
-            Clock clock) {
+    ShareDraft(DraftDesk desk, CommentTable table, DraftReaders readers, DraftTrail trail, Notices notices, ApplicationEventPublisher events, CommunityCalendar calendar, CurrentActor currentActor, Clock clock) {
         this.desk = desk;
         this.table = table;
         this.readers = readers;
         this.trail = trail;
-        this.access = access;
         this.notices = notices;
         this.events = events;
         this.calendar = calendar;
@@ -51,15 +54,22 @@ public class ShareDraft {
         this.clock = clock;
     }
 
-    Permission permission(Minutes minutes, MinutesStanding standing) {
-        return desk.permission(minutes, standing);
+    @Override
+    public Permission permission(MinutesContext context) {
+        return context.editor();
     }
 
-    /** @param until today or later */
-    @Transactional
-    public void execute(UUID id, LocalDate until) {
-        Minutes minutes = access.lock(id);
-        permission(minutes, access.standing(minutes)).require();
+    @Override
+    public Permission precondition(MinutesContext context) {
+        return desk.editable(context);
+    }
+
+    @Override
+    public DraftId execute(MinutesContext context, SentSharing input, InputCheck check) {
+        LocalDate until = check.day("until", input.until());
+        check.validate();
+        Minutes minutes = context.minutes();
+        UUID id = minutes.id();
         table.share(new Sharing(id, until, currentActor.person(), clock.instant()));
         trail.shared(minutes, until);
         List<String> keys = readers.of(minutes).stream()
@@ -80,5 +90,6 @@ public class ShareDraft {
                 "/minutes/" + id + "/draft",
                 calendar.endOf(until));
         events.publishEvent(new DraftShared(id, until));
+        return new DraftId(id);
     }
 }

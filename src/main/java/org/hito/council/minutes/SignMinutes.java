@@ -2,74 +2,100 @@ package org.hito.council.minutes;
 
 import java.time.Clock;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.identity.FreshPassword;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.springframework.stereotype.Component;
+import org.springframework.core.annotation.Order;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Chair and secretary sign, each with the password typed at that moment. The second signature closes the minutes: they are printed
- * in both languages, and neither text nor paper changes after that. No connection is held while a password is checked.
+ * The chair and the secretary each sign with their password. The second signature closes the minutes: the PDFs are
+ * produced in both languages, and nothing changes afterwards. No database connection is held while a password is
+ * checked.
  */
-@Component
-public class SignMinutes {
+@Order(2)
+@CommandRoute(
+        name = "sign-minutes",
+        summary = "Sign approved minutes with your password",
+        page = "/minutes/{id}/signatures",
+        operation = "minutes_sign",
+        optionalBody = true,
+        may = "sign",
+        customPage = true,
+        transactional = false)
+public class SignMinutes implements InputCommand<MinutesContext, SentSignature, None>, SubjectLoader<MinutesContext> {
+
+    private static final int MAX_PASSWORD = 200;
+    private static final int MAX_STATEMENT = 500;
 
     private final MinutesTable table;
-    private final MinutesAccess access;
     private final MinutesTrail trail;
     private final CloseMinutes close;
     private final FreshPassword password;
     private final TransactionTemplate transaction;
     private final CurrentActor currentActor;
     private final Clock clock;
+    private final MinutesContext.Loader loader;
 
-    SignMinutes(
-            MinutesTable table,
-            MinutesAccess access,
-            MinutesTrail trail,
-            CloseMinutes close,
-            FreshPassword password,
-            TransactionTemplate transaction,
-            CurrentActor currentActor,
-            Clock clock) {
+    SignMinutes(MinutesTable table, MinutesTrail trail, CloseMinutes close, FreshPassword password, TransactionTemplate transaction, CurrentActor currentActor, Clock clock, MinutesContext.Loader loader) {
         this.table = table;
-        this.access = access;
         this.trail = trail;
         this.close = close;
         this.password = password;
         this.transaction = transaction;
         this.currentActor = currentActor;
         this.clock = clock;
+        this.loader = loader;
     }
 
-    Permission permission(Minutes minutes, MinutesStanding standing) {
-        return Permission.granted()
-                .unless(standing.signs().isEmpty(), () -> new NotAllowed("problem.not-a-signer"))
-                .unless(
-                        minutes.status() != MinutesStatus.APPROVED,
-                        () -> new StateMoved("problem.minutes-are." + minutes.status()))
-                .unless(standing.awaited(minutes).isEmpty(), () -> StateMoved.slip("problem.minutes-signed-already"));
+    /** Takes no lock here: {@link #execute} locks the minutes after it has checked the password. */
+    @Override
+    public MinutesContext find(Target target) {
+        return loader.find(target);
     }
 
-    /** @param statement what the person declares with the signature */
-    public void execute(UUID id, String typed, String statement) {
-        Minutes minutes = access.visible(id);
-        permission(minutes, access.standing(minutes)).require();
+    @Override
+    public String page(MinutesContext context) {
+        return loader.page(context);
+    }
+
+    @Override
+    public Permission permission(MinutesContext context) {
+        return Permission.granted().unless(context.standing().signs().isEmpty(), () -> new NotAllowed("problem.not-a-signer"));
+    }
+
+    @Override
+    public Permission precondition(MinutesContext context) {
+        return context.statusIs(MinutesStatus.APPROVED)
+                .unless(context.standing().awaited(context.minutes()).isEmpty(), () -> StateMoved.slip("problem.minutes-signed-already"));
+    }
+
+    @Override
+    public None execute(MinutesContext context, SentSignature input, InputCheck check) {
+        String typed = check.text("password", input.password(), MAX_PASSWORD);
+        String statement = check.text("statement", input.statement(), MAX_STATEMENT);
+        check.validate();
         if (!password.isOfActing(typed)) {
-            transaction.executeWithoutResult(status -> trail.wrongPassword(minutes));
+            transaction.executeWithoutResult(status -> trail.wrongPassword(context.minutes()));
             throw password.wrong();
         }
-        transaction.executeWithoutResult(status -> sign(id, statement));
+        transaction.executeWithoutResult(status -> sign(loader.lock(context.target()), statement));
+        return None.NONE;
     }
 
-    private void sign(UUID id, String statement) {
-        Minutes minutes = access.lock(id);
-        MinutesStanding standing = access.standing(minutes);
-        permission(minutes, standing).require();
-        SignsAs as = standing.awaited(minutes).orElseThrow();
+    private void sign(MinutesContext context, String statement) {
+        permission(context).and(precondition(context)).require();
+        Minutes minutes = context.minutes();
+        UUID id = minutes.id();
+        SignsAs as = context.standing().awaited(minutes).orElseThrow();
         Minutes.Signature signature = new Minutes.Signature(as, currentActor.person(), statement, clock.instant());
         table.sign(id, signature);
         trail.signed(minutes, signature);

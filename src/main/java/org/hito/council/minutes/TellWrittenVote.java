@@ -6,6 +6,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.Redirect;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
 import org.hito.council.body.Seat;
@@ -27,12 +33,18 @@ import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.MessageSource;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.http.HttpStatus;
 
-/** Has the minutes of a vote in writing drafted, by the chair, who names a secretary, or by the secretary of the initiative. */
-@Component
-public class TellWrittenVote {
+/** Drafts the minutes of a written vote, at the request of the chair or of the initiative's secretary. */
+@CommandRoute(
+        name = "tell-written-vote",
+        summary = "Draft the minutes of a written vote; the id is that of its round",
+        page = "/minutes/votes/{id}",
+        operation = "minutes_tell",
+        status = HttpStatus.CREATED,
+        optionalBody = true,
+        errors = CommandRoute.Errors.ALL)
+public class TellWrittenVote implements InputCommand<Round, SentVote, MinutesId>, SubjectLoader<Round> {
 
     private final RoundAccess rounds;
     private final WrittenVotes votes;
@@ -74,31 +86,32 @@ public class TellWrittenVote {
         this.clock = clock;
     }
 
-    Permission permission(Round round) {
+    @Override
+    public Permission permission(Round round) {
         UUID person = people.current().id();
         return Permission.granted()
                 .unless(
                         !person.equals(chair(round)) && !votes.keeps(round, person),
-                        () -> new NotAllowed("problem.vote-not-told-by"))
+                        () -> new NotAllowed("problem.vote-not-told-by"));
+    }
+
+    @Override
+    public Permission precondition(Round round) {
+        return Permission.granted()
                 .unless(
                         round.call().inSession() || round.end().status() != RoundStatus.CLOSED,
                         () -> new StateMoved("problem.vote-not-written"))
                 .unless(votes.told(round.id()), () -> StateMoved.slip("problem.vote-told"));
     }
 
-    /**
-     * @param named username of who keeps the minutes, or null for whoever acts or the secretary of the initiative
-     * @return id of the minutes
-     */
-    @Transactional
-    public UUID execute(UUID id, @Nullable String named) {
-        Round round = rounds.lock(id);
-        permission(round).require();
+    @Override
+    public MinutesId execute(Round round, SentVote input, InputCheck check) {
+        check.validate();
         UUID chair = chair(round);
         if (chair == null) {
             throw new StateMoved("problem.minutes-without-chair");
         }
-        UUID secretary = secretary(round, chair, named);
+        UUID secretary = secretary(round, chair, input.secretary());
         SessionSources sources = gather.of(asked(round, chair, secretary));
         int number = table.nextNumber(round.item().body());
         MinutesText spanish = write(sources, number, DraftMinutes.SPANISH);
@@ -126,7 +139,32 @@ public class TellWrittenVote {
         trail.told(minutes, round.item().title());
         trail.drafted(minutes, canonical.digest(english));
         events.publishEvent(new MinutesDrafted(minutes.id(), minutes.body()));
-        return minutes.id();
+        return new MinutesId(minutes.id());
+    }
+
+    @Override
+    public Redirect redirect(Round round, MinutesId created, Redirect standard) {
+        return standard.to("/minutes/" + created.id());
+    }
+
+    @Override
+    public String location(MinutesId created) {
+        return "/api/minutes/" + created.id();
+    }
+
+    @Override
+    public Round find(Target target) {
+        return rounds.visible(target.id("problem.not-found"));
+    }
+
+    @Override
+    public Round lock(Target target) {
+        return rounds.lock(target.id("problem.not-found"));
+    }
+
+    @Override
+    public String page(Round round) {
+        return "/minutes";
     }
 
     private MinutesText write(SessionSources sources, int number, Locale language) {

@@ -2,16 +2,30 @@ package org.hito.council.session;
 
 import java.time.Clock;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
-import org.springframework.stereotype.Component;
+import org.springframework.core.annotation.Order;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Whoever takes part wants something on the record while the session lasts. */
-@Component
-public class AddRemark {
+/** A participant puts a remark on the record during a session. */
+@Order(6)
+@CommandRoute(
+        name = "add-remark",
+        summary = "Put a remark on the record of a session",
+        page = "/sessions/{id}/remarks",
+        operation = "session_remark",
+        optionalBody = true,
+        may = "remark",
+        notice = "council.session.remarked")
+public class AddRemark implements InputCommand<SessionContext, SentWords, None> {
+
+    private static final int MAX_TEXT = 4_000;
 
     private final SessionAccess access;
     private final SessionWriter writer;
@@ -27,23 +41,37 @@ public class AddRemark {
         this.clock = clock;
     }
 
-    /** Of whoever runs it or sits there. */
-    public Permission permission(Session session, SessionStanding standing) {
-        boolean sits = session.seats().stream()
-                .anyMatch(it -> it.present() && standing.person().equals(it.person()));
-        return Permission.granted()
-                .unless(!sits && !standing.runs(), () -> new NotAllowed("problem.not-at-the-session"))
-                .unless(
-                        session.status() != SessionStatus.OPEN,
-                        () -> new StateMoved("problem.session-is." + session.status()));
+    @Override
+    public Permission permission(SessionContext context) {
+        SessionStanding standing = context.standing();
+        boolean present = context.session().seats().stream().anyMatch(it -> it.present() && standing.person().equals(it.person()));
+        return Permission.granted().unless(!present && !standing.runs(), () -> new NotAllowed("problem.not-at-the-session"));
     }
 
-    @Transactional
-    public void execute(UUID id, String text) {
-        Session session = access.lock(id);
-        permission(session, access.standing(session)).require();
+    @Override
+    public Permission precondition(SessionContext context) {
+        return context.statusIn(SessionStatus.OPEN);
+    }
+
+    @Override
+    public None execute(SessionContext context, SentWords input, InputCheck check) {
+        String text = check.text("text", input.unwrap(check).text(), MAX_TEXT);
+        check.validate();
+        record(context.session(), text);
+        return None.NONE;
+    }
+
+    /** For the remark in the task that closes the session. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void byTask(UUID id, String text) {
+        SessionContext context = access.lockContext(id);
+        permission(context).and(precondition(context)).require();
+        record(context.session(), text);
+    }
+
+    private void record(Session session, String text) {
         SessionRemark remark = new SessionRemark(currentActor.person(), clock.instant(), text);
-        writer.remark(id, remark);
+        writer.remark(session.id(), remark);
         trail.remarked(session, remark);
     }
 }

@@ -1,30 +1,42 @@
 package org.hito.council.session;
 
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.item.Item;
 import org.hito.council.session.ConveneSession.Plan.Other;
+import org.hito.platform.Ids;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Notices;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.core.annotation.Order;
 import org.springframework.dao.DuplicateKeyException;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Puts something more on the agenda of a session that was convened and has not begun. It needs the notice of the rule like the session
- * itself, and everybody who was called is told again.
+ * Adds a point to the agenda of a session that has not begun. The rule's notice period applies, and everyone who was
+ * invited is notified again.
  */
-@Component
-public class AddToAgenda {
+@Order(3)
+@CommandRoute(
+        name = "add-to-agenda",
+        summary = "Add a waiting item or a new one to the agenda",
+        page = "/sessions/{id}/items",
+        operation = "session_add",
+        optionalBody = true,
+        may = "add",
+        notice = "council.session.added")
+public class AddToAgenda implements InputCommand<SessionContext, SentPoint, None> {
 
-    private final SessionAccess access;
+    private static final int MAX_TITLE = 200;
+    private static final int MAX_TEXT = 4_000;
+
     private final SessionWriter writer;
     private final SessionTrail trail;
     private final AgendaPoints points;
@@ -33,16 +45,7 @@ public class AddToAgenda {
     private final Notices notices;
     private final ApplicationEventPublisher events;
 
-    AddToAgenda(
-            SessionAccess access,
-            SessionWriter writer,
-            SessionTrail trail,
-            AgendaPoints points,
-            NoticePeriod noticePeriod,
-            Bodies bodies,
-            Notices notices,
-            ApplicationEventPublisher events) {
-        this.access = access;
+    AddToAgenda(SessionWriter writer, SessionTrail trail, AgendaPoints points, NoticePeriod noticePeriod, Bodies bodies, Notices notices, ApplicationEventPublisher events) {
         this.writer = writer;
         this.trail = trail;
         this.points = points;
@@ -52,24 +55,31 @@ public class AddToAgenda {
         this.events = events;
     }
 
-    public Permission permission(Session session, SessionStanding standing) {
-        Permission running = standing.running(session, Set.of(SessionStatus.CONVENED));
-        return running.isGranted()
-                ? noticePeriod.permission(bodies.get(session.body()).rule(), session.planned(), standing.chairs())
-                : running;
+    @Override
+    public Permission permission(SessionContext context) {
+        return context.organiser();
     }
 
-    /**
-     * @param items that the body has before it, or minutes that it is to approve
-     * @param urgency why so late, where the rule asks for more notice
-     */
-    @Transactional
-    public void execute(UUID id, List<UUID> items, List<Other> others, @Nullable String urgency) {
-        Session session = access.lock(id);
-        SessionStanding standing = access.standing(session);
-        permission(session, standing).require();
+    @Override
+    public Permission precondition(SessionContext context) {
+        Session session = context.session();
+        Permission convened = context.statusIn(SessionStatus.CONVENED);
+        return convened.isGranted()
+                ? noticePeriod.permission(bodies.get(session.body()).rule(), session.planned(), context.standing().chairs())
+                : convened;
+    }
+
+    @Override
+    public None execute(SessionContext context, SentPoint input, InputCheck check) {
+        String item = input.item();
+        List<UUID> items = item == null || item.isBlank() ? List.of() : List.of(Ids.of(item));
+        List<Other> others = items.isEmpty() ? List.of(newItem(input, check)) : List.of();
+        String urgency = check.optionalGrounds(input.grounds());
+        check.validate();
+        Session session = context.session();
+        UUID id = session.id();
         Body body = bodies.get(session.body());
-        noticePeriod.mustBeKept(body.rule(), session.planned(), standing.chairs(), urgency);
+        noticePeriod.mustBeKept(body.rule(), session.planned(), context.standing().chairs(), urgency);
         List<UUID> asked = points.asked(session.body(), session.secretary(), items);
         List<Item> waiting = points.waiting(session.body(), asked);
         points.putOff(asked, id, session.planned(), session.place());
@@ -87,5 +97,18 @@ public class AddToAgenda {
         added.forEach(point -> trail.added(session, point, urgency));
         SessionTold.put(notices, session, body.name(), "council.session-agenda-changed");
         events.publishEvent(new SessionAgendaChanged(id, session.body()));
+        return None.NONE;
+    }
+
+    private static Other newItem(SentPoint input, InputCheck check) {
+        return new Other(
+                check.text("title", input.title(), MAX_TITLE),
+                check.text("text", input.text(), MAX_TEXT),
+                Boolean.TRUE.equals(input.onlyInSession()),
+                Boolean.TRUE.equals(input.heard()),
+                false,
+                false,
+                SlotFields.presenter("presenter", input.presenter(), check),
+                SlotFields.minutes("minutes", input.minutes(), check));
     }
 }

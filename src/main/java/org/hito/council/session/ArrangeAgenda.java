@@ -3,59 +3,66 @@ package org.hito.council.session;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.Target;
 import org.hito.council.round.AgendaItems;
+import org.hito.form.FieldError;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.core.annotation.Order;
 
 /**
- * Chair or secretary put the points of an agenda into another order, and say who presents each, how long it takes and whether its vote
- * is secret. Nobody is told again: the matters stay the same.
+ * Sets the order of an agenda, and each point's presenter, duration and kind of vote. Nobody is notified, because the
+ * items stay the same.
  */
-@Component
-public class ArrangeAgenda {
+@Order(4)
+@CommandRoute(
+        name = "arrange-agenda",
+        summary = "Set the order, presenters and durations of the agenda points",
+        page = "/sessions/{id}/agenda",
+        operation = "agenda_arrange",
+        optionalBody = true,
+        may = "arrange",
+        notice = "council.agenda.arranged",
+        errors = CommandRoute.Errors.ALL)
+public class ArrangeAgenda implements InputCommand<SessionContext, SentAgenda, None> {
 
-    /**
-     * One point as it is wanted.
-     *
-     * @param secret whether its vote is secret; null leaves it as it is
-     */
-    public record Wanted(int number, @Nullable String presenter, @Nullable Integer minutes, @Nullable Boolean secret) {}
+    /** @param secret null leaves the kind of vote unchanged */
+    private record Wanted(int number, @Nullable String presenter, @Nullable Integer minutes, @Nullable Boolean secret) {}
 
-    private final SessionAccess access;
     private final SessionWriter writer;
     private final SessionTrail trail;
     private final AgendaItems items;
 
-    ArrangeAgenda(SessionAccess access, SessionWriter writer, SessionTrail trail, AgendaItems items) {
-        this.access = access;
+    ArrangeAgenda(SessionWriter writer, SessionTrail trail, AgendaItems items) {
         this.writer = writer;
         this.trail = trail;
         this.items = items;
     }
 
-    /** Until the session ends, between two points. */
-    public Permission permission(Session session, SessionStanding standing) {
-        return standing.running(session, Set.of(SessionStatus.CONVENED, SessionStatus.OPEN))
-                .unless(
-                        session.openPoint().isPresent(),
-                        () -> new StateMoved(
-                                "problem.point-open",
-                                session.openPoint().orElseThrow().place()));
+    @Override
+    public Permission permission(SessionContext context) {
+        return context.organiser();
     }
 
-    /** @param wanted each point once, in the new order; what is brought up at the end stays there */
-    @Transactional
-    public void execute(UUID id, List<Wanted> wanted) {
-        Session session = access.lock(id);
-        permission(session, access.standing(session)).require();
-        Set<Integer> numbers =
-                session.agenda().stream().map(AgendaPoint::number).collect(Collectors.toSet());
+    @Override
+    public Permission precondition(SessionContext context) {
+        return context.notEnded().and(context.noPointOpen());
+    }
+
+    @Override
+    public None execute(SessionContext context, SentAgenda input, InputCheck check) {
+        List<Wanted> wanted = read(input, check);
+        check.validate();
+        Session session = context.session();
+        Set<Integer> numbers = session.agenda().stream().map(AgendaPoint::number).collect(Collectors.toSet());
         Set<Integer> named = new HashSet<>();
         if (!wanted.stream().allMatch(it -> named.add(it.number())) || !named.equals(numbers)) {
             throw StateMoved.slip("problem.agenda-other-points");
@@ -65,8 +72,31 @@ public class ArrangeAgenda {
             agenda.add(session.point(point.number()).at(agenda.size() + 1, point.presenter(), point.minutes()));
         }
         wanted.forEach(it -> vote(session.point(it.number()), it.secret()));
-        writer.arrange(id, agenda);
+        writer.arrange(session.id(), agenda);
         trail.arranged(session, agenda);
+        return None.NONE;
+    }
+
+    @Override
+    public SentAgenda fromPage(Target target) {
+        return new SentAgenda(
+                TypedSlot.all(target).stream().map(TypedSlot::parse).toList(), null);
+    }
+
+    private static List<Wanted> read(SentAgenda input, InputCheck check) {
+        List<Wanted> wanted = new ArrayList<>();
+        for (SentAgenda.SentSlot point : Objects.requireNonNullElse(input.points(), List.<SentAgenda.SentSlot>of())) {
+            String row = "points[" + wanted.size() + "].";
+            if (point.number() == null) {
+                check.add(FieldError.of(row + "number", "required"));
+            }
+            wanted.add(new Wanted(
+                    Objects.requireNonNullElse(point.number(), 0),
+                    SlotFields.presenter(row + "presenter", point.presenter(), check),
+                    SlotFields.minutes(row + "minutes", point.minutes(), check),
+                    point.secret()));
+        }
+        return wanted;
     }
 
     private void vote(AgendaPoint point, @Nullable Boolean secret) {

@@ -2,25 +2,34 @@ package org.hito.council.session;
 
 import java.time.Clock;
 import java.time.Instant;
-import java.util.Set;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
 import org.hito.council.body.Bodies;
 import org.hito.council.round.AgendaItems;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.Notices;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.core.annotation.Order;
 
 /**
- * A session that has not begun is called off. What stood on its agenda waits for the next one; only written votes that were under
- * way when it was convened go on.
+ * Cancels a session that has not begun. Its items wait for the next session, but written votes that were running when
+ * it was convened resume.
  */
-@Component
-public class CancelSession {
+@Order(2)
+@CommandRoute(
+        name = "cancel-session",
+        summary = "Cancel a session that has not begun, with reasons",
+        page = "/sessions/{id}/cancel",
+        operation = "session_cancel",
+        optionalBody = true,
+        may = "cancel",
+        notice = "council.session.cancelled")
+public class CancelSession implements InputCommand<SessionContext, SentWords, None> {
 
-    private final SessionAccess access;
     private final SessionWriter writer;
     private final SessionToken token;
     private final SessionTrail trail;
@@ -31,18 +40,7 @@ public class CancelSession {
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    CancelSession(
-            SessionAccess access,
-            SessionWriter writer,
-            SessionToken token,
-            SessionTrail trail,
-            AgendaItems items,
-            Bodies bodies,
-            Notices notices,
-            ApplicationEventPublisher events,
-            CurrentActor currentActor,
-            Clock clock) {
-        this.access = access;
+    CancelSession(SessionWriter writer, SessionToken token, SessionTrail trail, AgendaItems items, Bodies bodies, Notices notices, ApplicationEventPublisher events, CurrentActor currentActor, Clock clock) {
         this.writer = writer;
         this.token = token;
         this.trail = trail;
@@ -54,14 +52,22 @@ public class CancelSession {
         this.clock = clock;
     }
 
-    public Permission permission(Session session, SessionStanding standing) {
-        return standing.running(session, Set.of(SessionStatus.CONVENED));
+    @Override
+    public Permission permission(SessionContext context) {
+        return context.organiser();
     }
 
-    @Transactional
-    public void execute(UUID id, String grounds) {
-        Session session = access.lock(id);
-        permission(session, access.standing(session)).require();
+    @Override
+    public Permission precondition(SessionContext context) {
+        return context.statusIn(SessionStatus.CONVENED);
+    }
+
+    @Override
+    public None execute(SessionContext context, SentWords input, InputCheck check) {
+        String grounds = check.grounds(input.unwrap(check).grounds());
+        check.validate();
+        Session session = context.session();
+        UUID id = session.id();
         Instant now = clock.instant();
         writer.end(id, SessionStatus.CANCELLED, currentActor.person(), grounds, now);
         trail.cancelled(session, grounds, now);
@@ -70,5 +76,6 @@ public class CancelSession {
         SessionTold.put(notices, session, bodies.get(session.body()).name(), "council.session-cancelled");
         events.publishEvent(new SessionCancelled(id, session.body()));
         token.cancelled(id);
+        return None.NONE;
     }
 }

@@ -3,24 +3,37 @@ package org.hito.council.session;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.council.round.AgendaItems;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.Notices;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.stereotype.Component;
+import org.springframework.core.annotation.Order;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Ends a session: the point that is open is counted, and what was not taken up is asked in writing; what is only decided at a
- * session waits for the next one.
+ * Closes a session and counts its open point. Points that were not taken up go to a written vote, or wait for the
+ * next session if they can only be decided at one.
  */
-@Component
-public class CloseSession {
+@Order(7)
+@CommandRoute(
+        name = "close-session",
+        summary = "Close a session",
+        page = "/sessions/{id}/close",
+        operation = "session_close",
+        optionalBody = true,
+        may = "close",
+        notice = "council.session.closed")
+public class CloseSession implements InputCommand<SessionContext, SentWords, None>, SubjectLoader<SessionContext> {
 
     private final SessionAccess access;
     private final SessionTable table;
@@ -33,19 +46,9 @@ public class CloseSession {
     private final ApplicationEventPublisher events;
     private final CurrentActor currentActor;
     private final Clock clock;
+    private final SessionContext.Loader sessions;
 
-    CloseSession(
-            SessionAccess access,
-            SessionTable table,
-            SessionWriter writer,
-            CountPoint countPoint,
-            SessionToken token,
-            SessionTrail trail,
-            AgendaItems items,
-            Notices notices,
-            ApplicationEventPublisher events,
-            CurrentActor currentActor,
-            Clock clock) {
+    CloseSession(SessionAccess access, SessionTable table, SessionWriter writer, CountPoint countPoint, SessionToken token, SessionTrail trail, AgendaItems items, Notices notices, ApplicationEventPublisher events, CurrentActor currentActor, Clock clock, SessionContext.Loader sessions) {
         this.access = access;
         this.table = table;
         this.writer = writer;
@@ -57,43 +60,67 @@ public class CloseSession {
         this.events = events;
         this.currentActor = currentActor;
         this.clock = clock;
+        this.sessions = sessions;
     }
 
-    /** The point that is open is counted with it, by whoever may. */
-    public Permission permission(Session session, SessionStanding standing) {
-        Permission running = running(session, standing);
-        return running.isGranted()
-                ? session.openPoint()
-                        .map(it -> countPoint.permission(session, it, standing))
-                        .orElse(running)
-                : running;
+    @Override
+    public SessionContext find(Target target) {
+        return sessions.find(target);
     }
 
-    private static Permission running(Session session, SessionStanding standing) {
-        return standing.running(session, Set.of(SessionStatus.OPEN));
-    }
-
-    @Transactional
-    public void execute(UUID id) {
-        close(id);
-        token.closed(id);
-    }
-
-    /** By the task that asks for it, which its caller completes. */
-    @Transactional(propagation = Propagation.MANDATORY)
-    public void byTask(UUID id) {
-        close(id);
-    }
-
-    private void close(UUID id) {
-        Session found = access.lock(id);
-        running(found, access.standing(found)).require();
-        items.lock(Stream.concat(found.openPoint().stream(), found.waiting().stream())
+    /** Also locks the unfinished items and reloads, because a concurrent ballot may have decided the open point. */
+    @Override
+    public SessionContext lock(Target target) {
+        SessionContext context = sessions.lock(target);
+        if (!context.organiser().and(context.statusIn(SessionStatus.OPEN)).isGranted()) {
+            return context;
+        }
+        Session session = context.session();
+        items.lock(Stream.concat(session.openPoint().stream(), session.waiting().stream())
                 .map(AgendaPoint::item)
                 .toList());
-        // a ballot that was on its way has settled the open point meanwhile, or finds it closed
-        Session session = table.get(id);
-        permission(session, access.standing(session)).require();
+        return access.context(table.get(session.id()));
+    }
+
+    @Override
+    public String page(SessionContext context) {
+        return sessions.page(context);
+    }
+
+    @Override
+    public Permission permission(SessionContext context) {
+        return context.organiser();
+    }
+
+    /** Closing counts the open point, so the user must be allowed to count it. */
+    @Override
+    public Permission precondition(SessionContext context) {
+        Permission open = context.statusIn(SessionStatus.OPEN);
+        return context.session()
+                .openPoint()
+                .map(it -> open.and(countPoint.permission(new PointContext(context, it))))
+                .orElse(open);
+    }
+
+    @Override
+    public None execute(SessionContext context, SentWords input, InputCheck check) {
+        input.unwrap(check);
+        check.validate();
+        close(context.session());
+        token.closed(context.session().id());
+        return None.NONE;
+    }
+
+    /** For the process task, which the caller completes. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void byTask(UUID id) {
+        SessionContext context = lock(Target.of(id));
+        permission(context).and(precondition(context)).require();
+        close(context.session());
+    }
+
+    private void close(Session session) {
+        UUID id = session.id();
         List<AgendaPoint> waiting = session.waiting();
         session.openPoint().ifPresent(it -> countPoint.count(session, it));
         waiting.forEach(it -> writer.leftOut(id, it.number(), null));

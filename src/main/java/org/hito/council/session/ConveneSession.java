@@ -11,7 +11,6 @@ import org.hito.council.item.Item;
 import org.hito.council.round.AgendaItems;
 import org.hito.council.session.AgendaPoints.Entry;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
@@ -153,9 +152,7 @@ public class ConveneSession {
     @Transactional
     public UUID execute(Plan plan) {
         Body body = bodies.get(plan.body());
-        if (!access.convenes(body)) {
-            throw new NotAllowed("problem.not-convening");
-        }
+        access.convening(body).require();
         if (access.presides(plan.body(), plan.secretary())) {
             throw new StateMoved("problem.secretary-presides");
         }

@@ -1,7 +1,11 @@
 package org.hito.council.session;
 
 import java.util.Objects;
-import java.util.UUID;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.council.round.AgendaItems;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
@@ -9,15 +13,22 @@ import org.hito.council.round.SessionRounds;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.core.annotation.Order;
 
 /**
- * Counts the point that is open, or ends it where it was only heard. Once everybody who is there and may vote has voted the secretary may do it; ending a vote
- * before that is the chair's, and so is counting over an objection.
+ * Counts the open point, or ends it if it is only heard. The chair may do so at any time, unless the vote is secret.
+ * The secretary may do so once everyone present has voted and no objection to a hand is open.
  */
-@Component
-public class CountPoint {
+@Order(4)
+@CommandRoute(
+        name = "count-point",
+        summary = "Count the votes on the open point",
+        page = "/sessions/{id}/items/{number:int}/count",
+        api = "POST /api/sessions/{id}/items/{number}/count",
+        operation = "session_count",
+        may = "count",
+        notice = "council.session.counted")
+public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoader<PointContext> {
 
     private final SessionAccess access;
     private final SessionRounds rounds;
@@ -25,26 +36,23 @@ public class CountPoint {
     private final SessionToken token;
     private final SessionTrail trail;
     private final AgendaItems items;
+    private final PointContext.Loader points;
 
-    CountPoint(
-            SessionAccess access,
-            SessionRounds rounds,
-            SessionWriter writer,
-            SessionToken token,
-            SessionTrail trail,
-            AgendaItems items) {
+    CountPoint(SessionAccess access, SessionRounds rounds, SessionWriter writer, SessionToken token, SessionTrail trail, AgendaItems items, PointContext.Loader points) {
         this.access = access;
         this.rounds = rounds;
         this.writer = writer;
         this.token = token;
         this.trail = trail;
         this.items = items;
+        this.points = points;
     }
 
-    /** The chair may at any time, unless the vote is secret; the secretary once everybody voted and no hand is objected to. */
-    public Permission permission(Session session, AgendaPoint point, SessionStanding standing) {
+    @Override
+    public Permission permission(PointContext context) {
+        SessionStanding standing = context.standing();
         Round round = standing.voting();
-        Permission voting = standing.during(session, point)
+        Permission voting = context.parent().organiser().and(context.open()).and(context.initiativeActive())
                 .unless(
                         round != null && round.secret() && !complete(round),
                         () -> new StateMoved("problem.secret-votes-missing"));
@@ -52,22 +60,38 @@ public class CountPoint {
                 ? voting
                 : voting.unless(!complete(round), () -> new NotAllowed("problem.votes-missing"))
                         .unless(
-                                point.hands().stream().anyMatch(hand -> contested(round, hand)),
+                                context.point().hands().stream().anyMatch(hand -> contested(round, hand)),
                                 () -> new StateMoved("problem.objection-open"));
     }
 
-    @Transactional
-    public void execute(UUID id, int number) {
-        Session session = access.lock(id);
-        AgendaPoint point = session.point(number);
+    @Override
+    public None execute(PointContext context) {
+        count(context.session(), context.point());
+        return None.NONE;
+    }
+
+    @Override
+    public PointContext find(Target target) {
+        return points.find(target);
+    }
+
+    /** Also locks the round, so that no ballot arrives between the permission check and the count. */
+    @Override
+    public PointContext lock(Target target) {
+        Session session = access.lock(SessionId.of(target).id());
+        AgendaPoint point = session.point(PointContext.number(target));
         if (point.round() != null) {
             rounds.lock(point.round());
         }
-        permission(session, point, access.standing(session)).require();
-        count(session, point);
+        return new PointContext(access.context(session), point);
     }
 
-    /** The session is locked, and whoever counts has leave. */
+    @Override
+    public String page(PointContext context) {
+        return points.page(context);
+    }
+
+    /** The caller has locked the session and checked the permission. */
     void count(Session session, AgendaPoint point) {
         if (point.heard()) {
             writer.ended(point.item(), AgendaStatus.DECIDED);

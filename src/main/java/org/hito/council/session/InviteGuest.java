@@ -1,54 +1,49 @@
 package org.hito.council.session;
 
-import java.util.Set;
-import java.util.UUID;
-import org.hito.platform.NotFound;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
-/** Chair or secretary have somebody come for one point who has no seat and no vote. */
-@Component
-public class InviteGuest {
+/** Invites a guest, who has no seat and no vote, to one agenda point. */
+@CommandRoute(
+        name = "invite-guest",
+        summary = "Invite a guest to an agenda point",
+        page = "/sessions/{id}/items/{number:int}/guests",
+        operation = "attendant_invite",
+        optionalBody = true,
+        notice = "council.guest.invited")
+public class InviteGuest implements InputCommand<PointContext, SentAttendance, None> {
 
-    private final SessionAccess access;
+    private static final int MAX_NAME = 200;
+
     private final SessionTrail trail;
     private final Attendants attendants;
 
-    InviteGuest(SessionAccess access, SessionTrail trail, Attendants attendants) {
-        this.access = access;
+    InviteGuest(SessionTrail trail, Attendants attendants) {
         this.trail = trail;
         this.attendants = attendants;
     }
 
-    /** Until the point is over: guests may turn up unannounced. */
-    public Permission permission(Session session, AgendaPoint point, SessionStanding standing) {
-        return standing.running(session, Set.of(SessionStatus.CONVENED, SessionStatus.OPEN))
-                .unless(
-                        point.status() != AgendaStatus.WAITING && !point.open(),
-                        () -> new StateMoved("problem.point-is." + point.status()));
+    @Override
+    public Permission permission(PointContext context) {
+        return context.parent().organiser();
     }
 
-    @Transactional
-    public void execute(UUID id, int number, String name) {
-        Session session = access.lock(id);
-        AgendaPoint point = session.point(number);
-        permission(session, point, access.standing(session)).require();
-        attendants.invite(id, number, name);
-        trail.guest(session, point, name, "council.guest-invited");
+    /** Guests may arrive unannounced, so this is possible until the point ends. */
+    @Override
+    public Permission precondition(PointContext context) {
+        AgendaPoint point = context.point();
+        return context.parent().notEnded().unless(point.status() != AgendaStatus.WAITING && !point.open(), context::wrongStatus);
     }
 
-    @Transactional
-    public void takeBack(UUID id, UUID guestId) {
-        Session session = access.lock(id);
-        Guest guest = attendants.guests(id).stream()
-                .filter(it -> it.id().equals(guestId))
-                .findFirst()
-                .orElseThrow(() -> new NotFound("problem.guest-not-found"));
-        AgendaPoint point = session.point(guest.number());
-        permission(session, point, access.standing(session)).require();
-        attendants.disinvite(guest);
-        trail.guest(session, point, guest.name(), "council.guest-removed");
+    @Override
+    public None execute(PointContext context, SentAttendance input, InputCheck check) {
+        String name = check.text("name", input.name(), MAX_NAME);
+        check.validate();
+        attendants.invite(context.session().id(), context.point().number(), name);
+        trail.guest(context.session(), context.point(), name, "council.guest-invited");
+        return None.NONE;
     }
 }

@@ -1,13 +1,11 @@
 package org.hito.council.session;
 
-import java.util.Set;
 import java.util.UUID;
 import org.hito.council.item.Paper;
 import org.hito.council.round.AgendaItems;
 import org.hito.council.round.RoundAccess;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
 import org.springframework.core.io.InputStreamSource;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -30,32 +28,19 @@ public class KeepPapers {
         this.rounds = rounds;
     }
 
-    public Permission permission(Session session, AgendaPoint point, SessionStanding standing) {
-        return standing.running(session, Set.of(SessionStatus.CONVENED, SessionStatus.OPEN))
-                .unless(
-                        point.status() != AgendaStatus.WAITING,
-                        () -> new StateMoved("problem.point-is." + point.status()));
+    /** The permission to add a file to the point, or to remove one. */
+    public Permission permission(PointContext context) {
+        return context.parent().organiser().and(context.parent().notEnded()).and(context.waiting());
     }
 
     @Transactional
     public void add(UUID id, int number, String fileName, InputStreamSource content) {
-        Session session = access.lock(id);
-        AgendaPoint point = session.point(number);
-        permission(session, point, access.standing(session)).require();
+        PointContext context = access.lockContext(id).point(number);
+        permission(context).require();
+        AgendaPoint point = context.point();
         AgendaPaper paper = papers.add(point.item(), fileName, content);
         items.addPaper(point.item(), new Paper(paper.name(), href(id, paper), paper.sha256()));
-        trail.paper(session, point, paper, "council.paper-added");
-    }
-
-    @Transactional
-    public void remove(UUID id, UUID paperId) {
-        Session session = access.lock(id);
-        AgendaPaper paper = of(session, paperId);
-        AgendaPoint point = point(session, paper);
-        permission(session, point, access.standing(session)).require();
-        papers.remove(paper);
-        items.removePaper(point.item(), href(id, paper));
-        trail.paper(session, point, paper, "council.paper-removed");
+        trail.paper(context.session(), point, paper, "council.paper-added");
     }
 
     /** A file of a session that the acting person sees, unless a conflict of interest closes it. */
@@ -65,21 +50,14 @@ public class KeepPapers {
         return paper;
     }
 
-    private AgendaPaper of(Session session, UUID id) {
+    AgendaPaper of(Session session, UUID id) {
         return papers.find(id)
                 .filter(paper ->
                         session.agenda().stream().anyMatch(it -> it.item().equals(paper.item())))
                 .orElseThrow(() -> new NotFound("problem.document-not-found"));
     }
 
-    private static AgendaPoint point(Session session, AgendaPaper paper) {
-        return session.agenda().stream()
-                .filter(it -> it.item().equals(paper.item()))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private static String href(UUID session, AgendaPaper paper) {
+    static String href(UUID session, AgendaPaper paper) {
         return "/sessions/" + session + "/papers/" + paper.id();
     }
 }

@@ -1,25 +1,41 @@
 package org.hito.council.session;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
 import org.hito.council.body.Bodies;
 import org.hito.council.round.AgendaItems;
 import org.hito.council.round.SetDeadline;
+import org.hito.council.session.process.OpenSessionItemForm.Then;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.stereotype.Component;
+import org.springframework.core.annotation.Order;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** A point is not taken up: it goes back to a written vote, or waits to be called to another session. */
-@Component
-public class LeaveOutPoint {
+/** Leaves a point out of a session. It goes to a written vote, or waits for another session. */
+@Order(2)
+@CommandRoute(
+        name = "leave-out",
+        summary = "Leave a point for a written vote or another session",
+        page = "/sessions/{id}/items/{number:int}/leave-out",
+        api = "POST /api/sessions/{id}/items/{number}/leave-out",
+        operation = "session_leaveOut",
+        optionalBody = true,
+        may = "leave-out",
+        notice = "council.session.left-out",
+        errors = CommandRoute.Errors.ALL)
+public class LeaveOutPoint implements InputCommand<PointContext, SentWords, None> {
 
     private final SessionAccess access;
     private final SessionWriter writer;
@@ -30,17 +46,9 @@ public class LeaveOutPoint {
     private final Bodies bodies;
     private final Notices notices;
     private final ApplicationEventPublisher events;
+    private final CommunityCalendar calendar;
 
-    LeaveOutPoint(
-            SessionAccess access,
-            SessionWriter writer,
-            AgendaItems items,
-            SetDeadline deadline,
-            SessionToken token,
-            SessionTrail trail,
-            Bodies bodies,
-            Notices notices,
-            ApplicationEventPublisher events) {
+    LeaveOutPoint(SessionAccess access, SessionWriter writer, AgendaItems items, SetDeadline deadline, SessionToken token, SessionTrail trail, Bodies bodies, Notices notices, ApplicationEventPublisher events, CommunityCalendar calendar) {
         this.access = access;
         this.writer = writer;
         this.items = items;
@@ -50,43 +58,58 @@ public class LeaveOutPoint {
         this.bodies = bodies;
         this.notices = notices;
         this.events = events;
+        this.calendar = calendar;
     }
 
-    /** Before the session begins, something is left on its agenda. */
-    public Permission permission(Session session, AgendaPoint point, SessionStanding standing) {
-        return standing.before(session, point, Set.of(SessionStatus.CONVENED, SessionStatus.OPEN))
+    @Override
+    public Permission permission(PointContext context) {
+        return context.parent().organiser();
+    }
+
+    /** A session that has not begun must keep at least one point. */
+    @Override
+    public Permission precondition(PointContext context) {
+        Session session = context.session();
+        return context.parent()
+                .notEnded()
+                .and(context.parent().noPointOpen())
+                .and(context.waiting())
                 .unless(
-                        session.status() == SessionStatus.CONVENED
-                                && session.waiting().size() == 1,
+                        session.status() == SessionStatus.CONVENED && session.waiting().size() == 1,
                         () -> new StateMoved("problem.agenda-empty"));
     }
 
-    /**
-     * @param writtenVote ask it in writing, unless it is only decided at a session
-     * @param closes when that vote closes, or null for the last moment that the rule allows
-     */
-    @Transactional
-    public void execute(UUID id, int number, String grounds, boolean writtenVote, @Nullable Instant closes) {
-        if (leaveOut(id, number, grounds, writtenVote, closes)) {
-            token.pointTaken(id);
+    @Override
+    public None execute(PointContext context, SentWords input, InputCheck check) {
+        SentWords fields = input.unwrap(check);
+        String grounds = check.grounds(fields.grounds());
+        String then = fields.then();
+        boolean writtenVote = then == null || then.isEmpty() || check.choice("then", then, Then.values()) == Then.WRITTEN_VOTE;
+        LocalDate closes = writtenVote ? check.optionalDay("closes", fields.closes()) : null;
+        check.validate();
+        if (leaveOut(context, grounds, writtenVote, closes == null ? null : calendar.endOf(closes))) {
+            token.pointTaken(context.session().id());
         }
+        return None.NONE;
     }
 
-    /** By the task that asks for the next point, which its caller completes with the facts. */
+    /** For the task that asks for the next point. The caller completes it with the returned variables. */
     @Transactional(propagation = Propagation.MANDATORY)
     public Map<String, Object> byTask(UUID id, int number, String grounds, boolean writtenVote) {
-        leaveOut(id, number, grounds, writtenVote, null);
+        PointContext context = access.lockContext(id).point(number);
+        permission(context).and(precondition(context)).require();
+        leaveOut(context, grounds, writtenVote, null);
         return token.facts(id);
     }
 
-    /** True if the session is on; before it begins, everybody who was called is told of the shorter agenda. */
-    private boolean leaveOut(UUID id, int number, String grounds, boolean writtenVote, @Nullable Instant closes) {
-        Session session = access.lock(id);
-        AgendaPoint point = session.point(number);
-        permission(session, point, access.standing(session)).require();
+    /** Returns whether the session has begun. If it has not, everyone who was invited is notified. */
+    private boolean leaveOut(PointContext context, String grounds, boolean writtenVote, @Nullable Instant closes) {
+        Session session = context.session();
+        AgendaPoint point = context.point();
+        UUID id = session.id();
         boolean on = session.status() == SessionStatus.OPEN;
         boolean asked = writtenVote && !point.onlyInSession();
-        writer.leftOut(id, number, grounds);
+        writer.leftOut(id, point.number(), grounds);
         trail.leftOut(session, point, grounds, asked);
         if (asked) {
             items.toWrittenVote(List.of(point.item()));

@@ -1,27 +1,39 @@
 package org.hito.council.session;
 
 import java.time.Instant;
-import java.util.Set;
+import java.time.LocalDate;
+import java.time.LocalTime;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.web.Moments;
 import org.hito.workflow.task.Notices;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.core.annotation.Order;
 
 /**
- * A session that has not begun is held at another moment, with the notice of the rule. It stays the same session: agenda and papers
- * are kept, and invitations follow.
+ * Reschedules a session that has not begun, with the rule's notice period. The session keeps its agenda and
+ * documents, and the invitations are updated.
  */
-@Component
-public class MoveSession {
+@Order(5)
+@CommandRoute(
+        name = "move-session",
+        summary = "Reschedule a session that has not begun",
+        page = "/sessions/{id}/move",
+        operation = "session_move",
+        optionalBody = true,
+        may = "move",
+        notice = "council.session.moved",
+        errors = CommandRoute.Errors.ALL)
+public class MoveSession implements InputCommand<SessionContext, SentMove, None> {
 
-    private final SessionAccess access;
     private final SessionTable table;
     private final SessionWriter writer;
     private final SessionToken token;
@@ -33,21 +45,9 @@ public class MoveSession {
     private final Moments moments;
     private final OwnWords words;
     private final ApplicationEventPublisher events;
+    private final CommunityCalendar calendar;
 
-    MoveSession(
-            SessionAccess access,
-            SessionTable table,
-            SessionWriter writer,
-            SessionToken token,
-            SessionTrail trail,
-            AgendaPoints points,
-            NoticePeriod noticePeriod,
-            Bodies bodies,
-            Notices notices,
-            Moments moments,
-            OwnWords words,
-            ApplicationEventPublisher events) {
-        this.access = access;
+    MoveSession(SessionTable table, SessionWriter writer, SessionToken token, SessionTrail trail, AgendaPoints points, NoticePeriod noticePeriod, Bodies bodies, Notices notices, Moments moments, OwnWords words, ApplicationEventPublisher events, CommunityCalendar calendar) {
         this.table = table;
         this.writer = writer;
         this.token = token;
@@ -59,22 +59,33 @@ public class MoveSession {
         this.moments = moments;
         this.words = words;
         this.events = events;
+        this.calendar = calendar;
     }
 
-    public Permission permission(Session session, SessionStanding standing) {
-        return standing.running(session, Set.of(SessionStatus.CONVENED));
+    @Override
+    public Permission permission(SessionContext context) {
+        return context.organiser();
     }
 
-    /** @param urgency why with less notice than the rule asks for, or null */
-    @Transactional
-    public void execute(UUID id, Instant planned, @Nullable String urgency) {
-        Session before = access.lock(id);
-        SessionStanding standing = access.standing(before);
-        permission(before, standing)
-                .unless(planned.equals(before.planned()), () -> StateMoved.slip("problem.session-not-moved"))
-                .require();
+    @Override
+    public Permission precondition(SessionContext context) {
+        return context.statusIn(SessionStatus.CONVENED);
+    }
+
+    @Override
+    public None execute(SessionContext context, SentMove input, InputCheck check) {
+        LocalDate day = check.day("date", input.date());
+        LocalTime time = check.optionalTime("time", input.time(), "09:00");
+        String urgency = check.optionalGrounds(input.grounds());
+        check.validate();
+        Session before = context.session();
+        UUID id = before.id();
+        Instant planned = calendar.at(day, time == null ? calendar.at(before.planned()).toLocalTime() : time);
+        if (planned.equals(before.planned())) {
+            throw StateMoved.slip("problem.session-not-moved");
+        }
         Body body = bodies.get(before.body());
-        noticePeriod.mustBeKept(body.rule(), planned, standing.chairs(), urgency);
+        noticePeriod.mustBeKept(body.rule(), planned, context.standing().chairs(), urgency);
         String notice = words.movedNotice(before.notice(), moments.moment(before.planned()));
         writer.moved(
                 id,
@@ -87,5 +98,6 @@ public class MoveSession {
         trail.moved(before, after, urgency);
         SessionTold.put(notices, after, body.name(), "council.session-moved");
         events.publishEvent(new SessionMoved(id, before.body(), before.planned()));
+        return None.NONE;
     }
 }

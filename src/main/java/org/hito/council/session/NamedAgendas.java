@@ -9,6 +9,8 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.council.session.UsualAgendas.UsualAgenda;
+import org.hito.platform.Ids;
+import org.hito.platform.NotFound;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -44,6 +46,13 @@ public class NamedAgendas {
                 .param(id)
                 .query((row, n) -> agenda(row))
                 .optional();
+    }
+
+    /** Throws if the body has no agenda with this id. */
+    public NamedAgenda get(UUID body, String id) {
+        return find(Ids.of(id, "problem.agenda-not-found"))
+                .filter(it -> it.body().equals(body))
+                .orElseThrow(() -> new NotFound("problem.agenda-not-found"));
     }
 
     private NamedAgenda agenda(ResultSet row) throws SQLException {

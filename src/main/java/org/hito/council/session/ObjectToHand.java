@@ -2,54 +2,65 @@ package org.hito.council.session;
 
 import java.time.Clock;
 import java.util.Optional;
-import java.util.UUID;
-import org.hito.platform.CurrentActor;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.core.annotation.Order;
 
-/** A member says that a hand was written down wrongly, until the point is counted. The own ballot sets it right at once. */
-@Component
-public class ObjectToHand {
+/**
+ * A member or substitute objects to how their hand was recorded, until the point is counted. Casting their own ballot
+ * corrects it at once.
+ */
+@Order(5)
+@CommandRoute(
+        name = "object-to-hand",
+        summary = "Object to how your hand was recorded",
+        page = "/sessions/{id}/items/{number:int}/objections",
+        api = "POST /api/sessions/{id}/items/{number}/objections",
+        operation = "session_object",
+        optionalBody = true,
+        may = "object",
+        notice = "council.session.objected")
+public class ObjectToHand implements InputCommand<PointContext, SentWords, None> {
 
-    private final SessionAccess access;
     private final SessionWriter writer;
     private final SessionTrail trail;
-    private final CurrentActor currentActor;
     private final Clock clock;
 
-    ObjectToHand(
-            SessionAccess access, SessionWriter writer, SessionTrail trail, CurrentActor currentActor, Clock clock) {
-        this.access = access;
+    ObjectToHand(SessionWriter writer, SessionTrail trail, Clock clock) {
         this.writer = writer;
         this.trail = trail;
-        this.currentActor = currentActor;
         this.clock = clock;
     }
 
-    /** Of whoever holds the seat or stands in for it. */
-    public Permission permission(Session session, AgendaPoint point, SessionStanding standing) {
-        Optional<UUID> seat = session.seatFor(standing.person()).map(SessionSeat::seat);
-        return Permission.granted()
-                .unless(seat.isEmpty(), () -> new NotAllowed("problem.not-your-seat"))
-                .unless(
-                        session.status() != SessionStatus.OPEN,
-                        () -> new StateMoved("problem.session-is." + session.status()))
-                .unless(!point.open(), () -> new StateMoved("problem.point-is." + point.status()))
-                .unless(
-                        point.hands().stream().map(ShownHand::seat).noneMatch(it -> seat.equals(Optional.of(it))),
-                        () -> new StateMoved("problem.no-hand"));
+    @Override
+    public Permission permission(PointContext context) {
+        return Permission.granted().unless(seat(context).isEmpty(), () -> new NotAllowed("problem.not-your-seat"));
     }
 
-    @Transactional
-    public void execute(UUID id, int number, String objection) {
-        Session session = access.lock(id);
-        AgendaPoint point = session.point(number);
-        permission(session, point, access.standing(session)).require();
-        SessionSeat seat = session.seatFor(currentActor.person()).orElseThrow();
-        writer.objected(id, number, seat.seat(), objection, clock.instant());
-        trail.objected(session, point, seat, objection);
+    @Override
+    public Permission precondition(PointContext context) {
+        boolean recorded = seat(context)
+                .filter(seat -> context.point().hands().stream().anyMatch(it -> it.seat().equals(seat.seat())))
+                .isPresent();
+        return context.open().unless(!recorded, () -> new StateMoved("problem.no-hand"));
+    }
+
+    @Override
+    public None execute(PointContext context, SentWords input, InputCheck check) {
+        String objection = check.grounds(input.unwrap(check).grounds());
+        check.validate();
+        SessionSeat seat = seat(context).orElseThrow();
+        writer.objected(context.session().id(), context.point().number(), seat.seat(), objection, clock.instant());
+        trail.objected(context.session(), context.point(), seat, objection);
+        return None.NONE;
+    }
+
+    private static Optional<SessionSeat> seat(PointContext context) {
+        return context.session().seatFor(context.standing().person());
     }
 }

@@ -1,22 +1,35 @@
 package org.hito.council.session;
 
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.Redirect;
 import org.hito.council.round.Round;
 import org.hito.council.round.SessionRounds;
 import org.hito.council.rule.Tally;
 import org.hito.platform.Permission;
-import org.springframework.stereotype.Component;
+import org.springframework.core.annotation.Order;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Takes up a point of the agenda: a round over whoever is there, or, without a quorum, its end on record. What is heard has no round
- * and asks for no quorum.
+ * Takes up an agenda point and opens a vote among those present. Without a quorum the point ends at once. A point
+ * that is only heard needs no quorum and has no vote.
  */
-@Component
-public class OpenPoint {
+@Order(1)
+@CommandRoute(
+        name = "open-point",
+        summary = "Take up an agenda point",
+        page = "/sessions/{id}/items/{number:int}/open",
+        api = "POST /api/sessions/{id}/items/{number}/open",
+        operation = "session_open",
+        optionalBody = true,
+        may = "open",
+        notice = "council.session.opened")
+public class OpenPoint implements InputCommand<PointContext, SentWords, None> {
 
     private final SessionAccess access;
     private final SessionWriter writer;
@@ -40,28 +53,46 @@ public class OpenPoint {
         this.lastMinutes = lastMinutes;
     }
 
-    public Permission permission(Session session, AgendaPoint point, SessionStanding standing) {
-        Permission own = standing.atWork(standing.before(session, point, Set.of(SessionStatus.OPEN)), point);
-        return own.isGranted() && !point.heard() ? lastMinutes.vote(point.item()) : own;
+    @Override
+    public Permission permission(PointContext context) {
+        Permission ready = context.parent()
+                .organiser()
+                .and(context.parent().statusIn(SessionStatus.OPEN))
+                .and(context.parent().noPointOpen())
+                .and(context.waiting())
+                .and(context.initiativeActive());
+        return ready.isGranted() && !context.point().heard() ? lastMinutes.vote(context.point().item()) : ready;
     }
 
-    @Transactional
-    public void execute(UUID id, int number) {
-        open(id, number);
-        token.pointTaken(id);
+    /** The API accepts a body and ignores it. */
+    @Override
+    public None execute(PointContext context, SentWords input, InputCheck check) {
+        open(context.session(), context.point());
+        token.pointTaken(context.session().id());
+        return None.NONE;
     }
 
-    /** By the task that asks for it, which its caller completes with the facts. */
+    @Override
+    public Redirect redirect(PointContext context, None result, Redirect standard) {
+        if (context.point().heard()) {
+            return standard.notice("council.session.listens");
+        }
+        AgendaPoint opened = access.visible(context.session().id()).point(context.point().number());
+        return opened.status() == AgendaStatus.NO_QUORUM ? standard.notice("council.session.no-quorum") : standard;
+    }
+
+    /** For the process task. The caller completes it with the returned variables. */
     @Transactional(propagation = Propagation.MANDATORY)
     public Map<String, Object> byTask(UUID id, int number) {
-        open(id, number);
+        PointContext context = access.lockContext(id).point(number);
+        permission(context).require();
+        open(context.session(), context.point());
         return token.facts(id);
     }
 
-    private void open(UUID id, int number) {
-        Session session = access.lock(id);
-        AgendaPoint point = session.point(number);
-        permission(session, point, access.standing(session)).require();
+    private void open(Session session, AgendaPoint point) {
+        UUID id = session.id();
+        int number = point.number();
         rounds.mustWait(point.item());
         if (point.heard()) {
             int there = session.sitting().size();

@@ -11,6 +11,11 @@ import java.util.stream.Collectors;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.council.item.Item;
 import org.hito.council.round.AgendaItems;
 import org.hito.council.round.RoundAccess;
@@ -20,12 +25,19 @@ import org.hito.platform.CurrentActor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.http.HttpStatus;
 
-/** Director or professional of an initiative want one of its matters on the next agenda of the body that has it before it. */
-@Component
-public class ProposeForAgenda {
+/** An initiative's director or professional proposes one of its items for the body's next agenda. */
+@CommandRoute(
+        name = "propose-for-agenda",
+        summary = "Propose an item for its body's next agenda",
+        page = "/cockpit/council/{id}/propose",
+        api = "POST /api/items/{id}/propose",
+        operation = "proposal_propose",
+        status = HttpStatus.NO_CONTENT,
+        notice = "portfolio.ahead.proposed-notice",
+        errors = CommandRoute.Errors.ALL)
+public class ProposeForAgenda implements ButtonCommand<ProposeForAgenda.Candidate, None>, SubjectLoader<ProposeForAgenda.Candidate> {
 
     /**
      * What could go on the next agenda of a body.
@@ -35,6 +47,9 @@ public class ProposeForAgenda {
      * @param led initiatives for which the acting person may propose
      */
     public record Standing(List<Item> waiting, Map<UUID, Proposal> proposed, Set<UUID> led) {}
+
+    /** An item, and what is waiting for its body. */
+    public record Candidate(Item item, Standing standing) {}
 
     private final AgendaItems items;
     private final RoundAccess access;
@@ -87,8 +102,10 @@ public class ProposeForAgenda {
                 .collect(Collectors.toSet());
     }
 
-    /** For whoever sees the matter. */
-    public Permission permission(Item item, Standing standing) {
+    @Override
+    public Permission permission(Candidate candidate) {
+        Item item = candidate.item();
+        Standing standing = candidate.standing();
         boolean waits = standing.waiting().stream().anyMatch(it -> it.id().equals(item.id()));
         return Permission.granted()
                 .unless(!waits, () -> new StateMoved("problem.item-not-waiting"))
@@ -98,10 +115,10 @@ public class ProposeForAgenda {
                 .unless(standing.proposed().containsKey(item.id()), () -> StateMoved.slip("problem.item-proposed"));
     }
 
-    @Transactional
-    public void execute(UUID id) {
-        Item item = access.item(id);
-        permission(item, standing(item.body())).require();
+    @Override
+    public None execute(Candidate candidate) {
+        Item item = candidate.item();
+        UUID id = item.id();
         if (!proposals.add(id, currentActor.person(), clock.instant())) {
             throw StateMoved.slip("problem.item-proposed");
         }
@@ -110,5 +127,17 @@ public class ProposeForAgenda {
                         .with("item", id.toString())
                         .with("body", item.body().toString())
                         .with("title", item.title()));
+        return None.NONE;
+    }
+
+    @Override
+    public Candidate find(Target target) {
+        Item item = access.item(target.id("problem.item-not-found"));
+        return new Candidate(item, standing(item.body()));
+    }
+
+    @Override
+    public String page(Candidate candidate) {
+        return "/cockpit/council";
     }
 }

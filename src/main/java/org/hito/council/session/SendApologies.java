@@ -1,62 +1,75 @@
 package org.hito.council.session;
 
+import java.util.Optional;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.Redirect;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Seat;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
-import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.core.annotation.Order;
 
-/** The holder of a seat says that they cannot come, or that they can after all. Whoever keeps the session reads it beforehand. */
-@Component
-public class SendApologies {
+/** The holder of a seat sends apologies before a session begins, or withdraws them. */
+@Order(8)
+@CommandRoute(
+        name = "send-apologies",
+        summary = "Send apologies for a session, or withdraw them",
+        page = "/sessions/{id}/apologies",
+        operation = "attendant_excuse",
+        optionalBody = true,
+        may = "apologies")
+public class SendApologies implements InputCommand<SessionContext, SentAttendance, None> {
 
-    private final SessionAccess access;
     private final SessionTrail trail;
     private final Attendants attendants;
     private final Bodies bodies;
 
-    SendApologies(SessionAccess access, SessionTrail trail, Attendants attendants, Bodies bodies) {
-        this.access = access;
+    SendApologies(SessionTrail trail, Attendants attendants, Bodies bodies) {
         this.trail = trail;
         this.attendants = attendants;
         this.bodies = bodies;
     }
 
-    /** Until it begins. */
-    public Permission permission(Session session, SessionStanding standing) {
-        return Permission.granted()
-                .unless(seat(session, standing.person()) == null, () -> new NotAllowed("problem.not-your-seat"))
-                .unless(
-                        session.status() != SessionStatus.CONVENED,
-                        () -> new StateMoved("problem.session-is." + session.status()));
+    @Override
+    public Permission permission(SessionContext context) {
+        return Permission.granted().unless(seat(context).isEmpty(), () -> new NotAllowed("problem.not-your-seat"));
     }
 
-    /** @param comes takes earlier apologies back */
-    @Transactional
-    public void execute(UUID id, boolean comes, @Nullable String grounds) {
-        Session session = access.lock(id);
-        SessionStanding standing = access.standing(session);
-        permission(session, standing).require();
-        Seat seat = seat(session, standing.person());
-        if (seat == null) {
-            return;
-        }
+    @Override
+    public Permission precondition(SessionContext context) {
+        return context.statusIn(SessionStatus.CONVENED);
+    }
+
+    @Override
+    public None execute(SessionContext context, SentAttendance input, InputCheck check) {
+        String grounds = check.optionalGrounds(input.grounds());
+        check.validate();
+        Session session = context.session();
+        Seat seat = seat(context).orElseThrow();
+        boolean comes = Boolean.TRUE.equals(input.comes());
         if (comes) {
-            attendants.takeBack(id, seat.id());
+            attendants.takeBack(session.id(), seat.id());
         } else {
-            attendants.excuse(id, new Apology(seat.id(), standing.person(), grounds));
+            attendants.excuse(session.id(), new Apology(seat.id(), context.standing().person(), grounds));
         }
         trail.apologies(session, seat, comes, grounds);
+        return None.NONE;
     }
 
-    private @Nullable Seat seat(Session session, UUID person) {
-        return bodies.seats(session.body()).stream()
-                .filter(it -> it.heldBy(person))
-                .findFirst()
-                .orElse(null);
+    @Override
+    public Redirect redirect(SessionContext context, None result, Redirect standard) {
+        UUID seat = seat(context).orElseThrow().id();
+        boolean excused = attendants.apologies(context.session().id()).stream().anyMatch(it -> it.seat().equals(seat));
+        return standard.notice(excused ? "council.apologies.sent" : "council.apologies.taken-back");
+    }
+
+    private Optional<Seat> seat(SessionContext context) {
+        return bodies.seats(context.session().body()).stream()
+                .filter(it -> it.heldBy(context.standing().person()))
+                .findFirst();
     }
 }

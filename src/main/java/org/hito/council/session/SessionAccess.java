@@ -17,7 +17,9 @@ import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.past.Past;
 import org.springframework.stereotype.Component;
 
@@ -70,6 +72,14 @@ public class SessionAccess {
         return seen(table.lock(id));
     }
 
+    public SessionContext context(Session session) {
+        return new SessionContext(session, standing(session));
+    }
+
+    SessionContext lockContext(UUID id) {
+        return context(lock(id));
+    }
+
     /** What the acting person is to the session now. */
     public SessionStanding standing(Session session) {
         UUID person = currentActor.person();
@@ -110,6 +120,11 @@ public class SessionAccess {
     public boolean convenes(Body body) {
         return body.kind() != BodyKind.ADVISORY_COUNCIL
                 && (chairs(body.id()) || isSecretaryOf(people.current(), body.id()));
+    }
+
+    /** The permission to convene the body and to manage its saved agendas. */
+    public Permission convening(Body body) {
+        return Permission.granted().unless(!convenes(body), () -> new NotAllowed("problem.not-convening"));
     }
 
     /** Who can keep a session of the body: secretaries of what it decides, or any secretary where there are none. */

@@ -1,13 +1,9 @@
 package org.hito.council.session;
 
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import org.hito.council.round.Round;
 import org.hito.initiative.InitiativeStatus;
-import org.hito.platform.NotAllowed;
-import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,41 +25,5 @@ public record SessionStanding(
     /** Nobody may learn who votes what on the point that is open. */
     boolean secret() {
         return voting != null && voting.secret();
-    }
-
-    /** Leave to run the session, as long as it stands in one of these ways. */
-    Permission running(Session session, Set<SessionStatus> wanted) {
-        return Permission.granted()
-                .unless(!runs(), () -> new NotAllowed("problem.not-running-the-session"))
-                .unless(
-                        !wanted.contains(session.status()),
-                        () -> new StateMoved("problem.session-is." + session.status()));
-    }
-
-    /** Leave to do something about a point that waits, while no other is voted on. */
-    Permission before(Session session, AgendaPoint point, Set<SessionStatus> wanted) {
-        return running(session, wanted)
-                .unless(
-                        session.openPoint().isPresent(),
-                        () -> new StateMoved(
-                                "problem.point-open",
-                                session.openPoint().orElseThrow().place()))
-                .unless(
-                        point.status() != AgendaStatus.WAITING,
-                        () -> new StateMoved("problem.point-is." + point.status()));
-    }
-
-    /** Leave to do something about the point that is voted on. */
-    Permission during(Session session, AgendaPoint point) {
-        return atWork(
-                running(session, Set.of(SessionStatus.OPEN))
-                        .unless(!point.open(), () -> new StateMoved("problem.point-is." + point.status())),
-                point);
-    }
-
-    /** Votes rest while the initiative is on hold, and end with it. */
-    Permission atWork(Permission permission, AgendaPoint point) {
-        InitiativeStatus status = point.initiative() == null ? null : initiatives.get(point.initiative());
-        return status == null || !permission.isGranted() ? permission : status.work();
     }
 }

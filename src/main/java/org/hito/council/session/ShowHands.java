@@ -14,6 +14,7 @@ import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /** Secretary or chair write down what members show by hand. A ballot that a member cast in person is never overwritten. */
@@ -37,23 +38,28 @@ public class ShowHands {
 
     public record Hand(UUID seat, Said said) {}
 
-    public Permission permission(Session session, AgendaPoint point, SessionStanding standing) {
-        return standing.during(session, point)
-                .unless(point.heard(), () -> new StateMoved("problem.point-heard"))
-                .unless(standing.secret(), () -> new StateMoved("problem.secret-vote"));
+    public Permission permission(PointContext context) {
+        return context.parent().organiser().and(context.open()).and(context.initiativeActive())
+                .unless(context.point().heard(), () -> new StateMoved("problem.point-heard"))
+                .unless(context.standing().secret(), () -> new StateMoved("problem.secret-vote"));
     }
 
     @Transactional
     public void execute(UUID id, int number, List<Hand> hands) {
-        Session session = access.lock(id);
-        AgendaPoint point = session.point(number);
-        permission(session, point, access.standing(session)).require();
+        PointContext context = access.lockContext(id).point(number);
+        permission(context).require();
+        record(context.session(), context.point(), hands);
+    }
+
+    /** Like {@link #execute}, for a command that has locked the session and checked the permission. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void record(Session session, AgendaPoint point, List<Hand> hands) {
         UUID round = Objects.requireNonNull(point.round());
         Instant now = clock.instant();
         for (Hand hand : hands) {
             SessionSeat seat = at(session, hand.seat());
             permission(seat, point, rounds.lock(round)).require();
-            writer.hand(id, number, shown(hand, now));
+            writer.hand(session.id(), point.number(), shown(hand, now));
             rounds.showHand(round, Objects.requireNonNull(seat.person()), hand.said());
         }
     }

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
@@ -58,23 +57,35 @@ public class TakeAttendance {
         this.clock = clock;
     }
 
-    public Permission permission(Session session, SessionStanding standing) {
-        return standing.running(session, Set.of(SessionStatus.CONVENED, SessionStatus.OPEN));
+    public Permission permission(SessionContext context) {
+        return context.organiser().and(context.notEnded());
     }
 
-    /** @param modes by seat; seats that are left out stay as they are */
+    /** @param modes by seat; omitted seats stay unchanged */
     @Transactional
     public void execute(UUID id, Map<UUID, AttendanceMode> modes) {
-        if (note(id, modes)) {
-            token.attended(id);
+        record(permitted(id), modes);
+    }
+
+    /** Like {@link #execute}, for a command that has locked the session and checked the permission. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void record(Session session, Map<UUID, AttendanceMode> modes) {
+        if (note(session, modes)) {
+            token.attended(session.id());
         }
     }
 
-    /** By the task that begins the session, which its caller completes with the facts. */
+    /** For the task that begins the session. The caller completes it with the returned variables. */
     @Transactional(propagation = Propagation.MANDATORY)
     public Map<String, Object> byTask(UUID id, Map<UUID, AttendanceMode> modes) {
-        note(id, modes);
+        note(permitted(id), modes);
         return token.facts(id);
+    }
+
+    private Session permitted(UUID id) {
+        SessionContext context = access.lockContext(id);
+        permission(context).require();
+        return context.session();
     }
 
     /** Who may sit there today, as the form lists them. */
@@ -95,9 +106,8 @@ public class TakeAttendance {
     }
 
     /** True if the session begins by it. */
-    private boolean note(UUID id, Map<UUID, AttendanceMode> modes) {
-        Session session = access.lock(id);
-        permission(session, access.standing(session)).require();
+    private boolean note(Session session, Map<UUID, AttendanceMode> modes) {
+        UUID id = session.id();
         boolean begins = session.status() == SessionStatus.CONVENED;
         List<SessionSeat> before = seats(session);
         Instant now = clock.instant();

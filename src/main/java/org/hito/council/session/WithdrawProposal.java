@@ -1,12 +1,16 @@
 package org.hito.council.session;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.council.item.Item;
 import org.hito.council.round.RoundAccess;
 import org.hito.platform.CurrentActor;
@@ -14,12 +18,22 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.http.HttpStatus;
 
-/** Whoever proposed a matter for the next agenda thinks better of it, as long as nobody has taken it. The matter stays before the body. */
-@Component
-public class WithdrawProposal {
+/** The proposer withdraws a proposal that is not on an agenda yet. The item keeps waiting for the body. */
+@CommandRoute(
+        name = "withdraw-proposal",
+        summary = "Withdraw your proposal for the next agenda",
+        page = "/cockpit/council/{id}/withdraw",
+        api = "DELETE /api/items/{id}/propose",
+        operation = "proposal_withdraw",
+        status = HttpStatus.NO_CONTENT,
+        notice = "portfolio.ahead.withdrawn-notice",
+        errors = CommandRoute.Errors.ALL)
+public class WithdrawProposal implements ButtonCommand<WithdrawProposal.Proposed, None>, SubjectLoader<WithdrawProposal.Proposed> {
+
+    /** @param proposal null if nobody has proposed the item */
+    public record Proposed(Item item, @Nullable Proposal proposal) {}
 
     private final RoundAccess access;
     private final Proposals proposals;
@@ -33,8 +47,9 @@ public class WithdrawProposal {
         this.currentActor = currentActor;
     }
 
-    /** @param proposal on the matter, or null where there is none */
-    public Permission permission(@Nullable Proposal proposal) {
+    @Override
+    public Permission permission(Proposed proposed) {
+        Proposal proposal = proposed.proposal();
         return Permission.granted()
                 .unless(proposal == null, () -> new StateMoved("problem.item-not-proposed"))
                 .unless(
@@ -42,16 +57,27 @@ public class WithdrawProposal {
                         () -> new NotAllowed("problem.proposal-of-another"));
     }
 
-    @Transactional
-    public void execute(UUID id) {
-        Item item = access.item(id);
-        Map<UUID, Proposal> proposed = proposals.of(List.of(id));
-        permission(proposed.get(id)).require();
+    @Override
+    public None execute(Proposed proposed) {
+        Item item = proposed.item();
+        UUID id = item.id();
         proposals.taken(List.of(id));
         trail.record(TrailEntry.of(
                         AuditStream.initiative(Objects.requireNonNull(item.initiative())), "council.proposal-withdrawn")
                 .with("item", id.toString())
                 .with("body", item.body().toString())
                 .with("title", item.title()));
+        return None.NONE;
+    }
+
+    @Override
+    public Proposed find(Target target) {
+        Item item = access.item(target.id("problem.item-not-found"));
+        return new Proposed(item, proposals.of(List.of(item.id())).get(item.id()));
+    }
+
+    @Override
+    public String page(Proposed proposed) {
+        return "/cockpit/council";
     }
 }

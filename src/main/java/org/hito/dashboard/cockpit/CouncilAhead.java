@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.command.Commands;
 import org.hito.council.ahead.NextSessions;
 import org.hito.council.ahead.NextSessions.Next;
 import org.hito.council.body.Bodies;
@@ -98,22 +99,10 @@ public class CouncilAhead {
     private final RoundList rounds;
     private final AgendaItems items;
     private final ProposeForAgenda propose;
-    private final WithdrawProposal withdraw;
     private final ComingThings things;
+    private final Commands commands;
 
-    CouncilAhead(
-            InitiativeList list,
-            Team team,
-            CurrentActor currentActor,
-            Initiatives initiatives,
-            Bodies bodies,
-            NextSessions sessions,
-            SessionAccess sessionAccess,
-            RoundList rounds,
-            AgendaItems items,
-            ProposeForAgenda propose,
-            WithdrawProposal withdraw,
-            ComingThings things) {
+    CouncilAhead(InitiativeList list, Team team, CurrentActor currentActor, Initiatives initiatives, Bodies bodies, NextSessions sessions, SessionAccess sessionAccess, RoundList rounds, AgendaItems items, ProposeForAgenda propose, ComingThings things, Commands commands) {
         this.list = list;
         this.team = team;
         this.currentActor = currentActor;
@@ -124,8 +113,8 @@ public class CouncilAhead {
         this.rounds = rounds;
         this.items = items;
         this.propose = propose;
-        this.withdraw = withdraw;
         this.things = things;
+        this.commands = commands;
     }
 
     /** The council that meets first before the others; those without a session last. */
@@ -200,8 +189,8 @@ public class CouncilAhead {
                         name,
                         voting ? "/rounds/" + open.get(item.id()) : "/initiatives/" + initiative,
                         standing.proposed().get(item.id()),
-                        propose.permission(item, standing).isGranted(),
-                        withdraw.permission(standing.proposed().get(item.id())).isGranted(),
+                        commands.permits(ProposeForAgenda.class, new ProposeForAgenda.Candidate(item, standing)),
+                        commands.permits(WithdrawProposal.class, new WithdrawProposal.Proposed(item, standing.proposed().get(item.id()))),
                         voting));
             }
         }

@@ -10,7 +10,9 @@ import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
 import org.hito.identity.Role;
+import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -57,13 +59,14 @@ public class Neighbours {
         return table.all();
     }
 
-    public boolean mayName() {
-        return people.current().has(Role.ADMINISTRATOR);
+    /** Only administrators add, read again and remove communities. The commands check this. */
+    Permission permission() {
+        return Permission.granted().unless(!people.current().has(Role.ADMINISTRATOR), () -> new NotAllowed("problem.role-needed.ADMINISTRATOR"));
     }
 
     /** Names another community and reads it at once. */
     public Neighbour name(@Nullable String typed) {
-        UUID by = people.require(Role.ADMINISTRATOR).id();
+        UUID by = people.current().id();
         String address = addresses.data(typed);
         UUID id = UUID.randomUUID();
         transaction.executeWithoutResult(status -> {
@@ -82,7 +85,6 @@ public class Neighbours {
     }
 
     public void remove(UUID id) {
-        people.require(Role.ADMINISTRATOR);
         transaction.executeWithoutResult(status -> {
             Neighbour it = table.find(id).orElseThrow(() -> new NotFound("problem.community-not-found"));
             table.remove(id);
@@ -93,7 +95,6 @@ public class Neighbours {
 
     /** Asks one again, once whatever kept it from answering is mended; not more often than a stranger bears. */
     public Neighbour readAgain(UUID id) {
-        people.require(Role.ADMINISTRATOR);
         read(table.find(id).orElseThrow(() -> new NotFound("problem.community-not-found")), A_MOMENT);
         return table.find(id).orElseThrow(() -> new NotFound("problem.community-not-found"));
     }

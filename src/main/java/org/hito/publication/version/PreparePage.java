@@ -5,7 +5,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.form.FormOption;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -13,31 +16,34 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.publication.page.KnownFigures;
 import org.hito.publication.page.PublicFigures;
 import org.hito.publication.page.PublicPage;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.command.SentForm;
-import org.hito.workflow.task.StartForm;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
-import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.http.HttpStatus;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The form with which the director of an initiative says what the public reads. Nobody else reads it before it is submitted. */
-@Component
-public class PreparePage implements StartForm {
+/**
+ * The director prepares a new version of the initiative's public page. It is not public until it has been submitted
+ * and approved.
+ */
+@CommandRoute(
+        name = "prepare-publication",
+        summary = "Prepare a new version of the public page",
+        page = "/initiatives/{id}/publications/new",
+        api = "POST /api/initiatives/{id}/publications",
+        operation = "version_prepare",
+        status = HttpStatus.CREATED)
+@CommandForm(title = "publication.prepare", lead = "publication.prepare.lead")
+public class PreparePage implements FormCommand<Initiative, PageVersion>, SubjectLoader<Initiative> {
 
-    private static final String FORM = "prepare-publication";
-
-    private final StartForms forms;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
     private final KnownFigures records;
@@ -49,19 +55,7 @@ public class PreparePage implements StartForm {
     private final Clock clock;
     private final JsonMapper json;
 
-    PreparePage(
-            StartForms forms,
-            Initiatives initiatives,
-            InitiativeAccess access,
-            KnownFigures records,
-            KnownTexts texts,
-            FigureChoices choices,
-            VersionTable table,
-            CurrentActor currentActor,
-            CommunityCalendar calendar,
-            Clock clock,
-            JsonMapper json) {
-        this.forms = forms;
+    PreparePage(Initiatives initiatives, InitiativeAccess access, KnownFigures records, KnownTexts texts, FigureChoices choices, VersionTable table, CurrentActor currentActor, CommunityCalendar calendar, Clock clock, JsonMapper json) {
         this.initiatives = initiatives;
         this.access = access;
         this.records = records;
@@ -75,14 +69,42 @@ public class PreparePage implements StartForm {
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public Initiative find(Target target) {
+        return access.visible(target.id("problem.initiative-not-found"));
     }
 
-    /** @param initiative that it is about */
     @Override
-    public FormPrefill prefill(@Nullable UUID initiative) {
-        Initiative it = directed(initiative);
+    public Initiative lock(Target target) {
+        Initiative initiative = find(target);
+        table.lock(initiative.id());
+        return initiative;
+    }
+
+    @Override
+    public String page(Initiative it) {
+        return "/initiatives/" + it.id() + "/publications";
+    }
+
+    @Override
+    public String title(Initiative it) {
+        return it.name();
+    }
+
+    @Override
+    public Permission permission(Initiative it) {
+        return access.permission(it, TeamRole.DIRECTOR);
+    }
+
+    @Override
+    public Permission precondition(Initiative it) {
+        return initiatives.status(it.id()).work()
+                .unless(
+                        table.of(it.id()).stream().anyMatch(one -> one.status() == VersionStatus.TO_APPROVE),
+                        () -> new StateMoved("problem.publication-waits"));
+    }
+
+    @Override
+    public FormPrefill prefill(Initiative it) {
         List<FormOption> figures = choices.of(records.of(it.id()));
         List<FormOption> organisations = records.organisations(it.id()).stream()
                 .map(name -> new FormOption(name, name))
@@ -119,53 +141,23 @@ public class PreparePage implements StartForm {
         data.set(field, kept);
     }
 
-    private Initiative directed(@Nullable UUID initiative) {
-        if (initiative == null) {
-            throw new NotFound("problem.initiative-not-found");
-        }
-        return access.as(initiative, TeamRole.DIRECTOR);
+    @Override
+    public PageVersion execute(Initiative it, FormInput input) {
+        PreparePublicationForm form = input.validate(PreparePublicationForm.class);
+        return table.prepare(it.id(), content(it, form), input.data(), currentActor.person(), clock.instant());
     }
 
     @Override
-    public Permission permission(@Nullable UUID initiative) {
-        return permission(directed(initiative));
+    public Redirect redirect(Initiative it, PageVersion version, Redirect standard) {
+        return standard.to(page(it) + "/" + version.number());
     }
 
-    /** Leave to prepare another version now, for whoever sees the initiative. */
-    public Permission permission(Initiative it) {
-        return access.permission(it, TeamRole.DIRECTOR)
-                .and(initiatives.status(it.id()).work())
-                .unless(
-                        table.of(it.id()).stream().anyMatch(one -> one.status() == VersionStatus.TO_APPROVE),
-                        () -> new StateMoved("problem.publication-waits"));
+    @Override
+    public String location(PageVersion version) {
+        return "/api/initiatives/" + version.initiative() + "/publications/" + version.number();
     }
 
-    public TaskForms.Handed offered(UUID initiative) {
-        return forms.offered(FORM, initiative);
-    }
-
-    public TaskForms.Handed handed(UUID initiative) {
-        return forms.handed(FORM, initiative);
-    }
-
-    /** What a client sent, which may hold the data of the form and nothing else. */
-    @Transactional
-    public PageVersion submitted(UUID initiative, SentForm sent) {
-        directed(initiative);
-        return submitted(initiative, forms.data(FORM, sent));
-    }
-
-    @Transactional
-    public PageVersion submitted(UUID id, ObjectNode sent) {
-        var filled = forms.accept(handed(id), sent, null, PreparePublicationForm.class);
-        table.lock(id);
-        Initiative initiative = directed(id);
-        permission(initiative).require();
-        return table.prepare(
-                id, page(initiative, filled.form()), filled.data(), currentActor.person(), clock.instant());
-    }
-
-    private PublicPage page(Initiative it, PreparePublicationForm form) {
+    private PublicPage content(Initiative it, PreparePublicationForm form) {
         PublicFigures figures = FigureChoices.chosen(
                 records.of(it.id()), Objects.requireNonNullElse(form.figures(), List.<String>of()));
         return new PublicPage(

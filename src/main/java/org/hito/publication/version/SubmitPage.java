@@ -3,25 +3,31 @@ package org.hito.publication.version;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
-import java.util.UUID;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.engine.Processes;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.core.annotation.Order;
 
-/** The director asks somebody else to approve what was prepared; from then on it stays as it is. */
-@Component
-public class SubmitPage {
+/** The director submits a prepared version for approval by someone else. It cannot be changed afterwards. */
+@Order(1)
+@CommandRoute(
+        name = "submit-publication",
+        summary = "Submit a version of the public page for approval",
+        page = "/initiatives/{id}/publications/{number}/submit",
+        operation = "version_submit",
+        may = "submit",
+        notice = "publication.submitted")
+public class SubmitPage implements ButtonCommand<PageVersion, PageVersion> {
 
     /** The version is its business key. */
     public static final String PROCESS = "page-approval";
 
     private final VersionTable table;
-    private final Versions versions;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
     private final Approvers approvers;
@@ -29,17 +35,8 @@ public class SubmitPage {
     private final VersionTrail trail;
     private final Clock clock;
 
-    SubmitPage(
-            VersionTable table,
-            Versions versions,
-            Initiatives initiatives,
-            InitiativeAccess access,
-            Approvers approvers,
-            Processes processes,
-            VersionTrail trail,
-            Clock clock) {
+    SubmitPage(VersionTable table, Initiatives initiatives, InitiativeAccess access, Approvers approvers, Processes processes, VersionTrail trail, Clock clock) {
         this.table = table;
-        this.versions = versions;
         this.initiatives = initiatives;
         this.access = access;
         this.approvers = approvers;
@@ -48,7 +45,7 @@ public class SubmitPage {
         this.clock = clock;
     }
 
-    /** For whoever reads the version. */
+    @Override
     public Permission permission(PageVersion it) {
         return access.permission(initiatives.get(it.initiative()), TeamRole.DIRECTOR)
                 .and(initiatives.status(it.initiative()).work())
@@ -61,16 +58,12 @@ public class SubmitPage {
                         () -> new StateMoved("problem.publication-without-approver"));
     }
 
-    @Transactional
-    public PageVersion execute(UUID initiative, int number) {
-        versions.readable(initiative);
-        table.lock(initiative);
-        PageVersion it = versions.of(initiative, number);
-        permission(it).require();
+    @Override
+    public PageVersion execute(PageVersion it) {
         Instant now = clock.instant();
         table.turn(it.id(), VersionStatus.TO_APPROVE, null, now, null);
         trail.record("publication.submitted", it, now);
-        processes.start(PROCESS, it.id().toString(), Map.of("initiativeId", initiative.toString()));
+        processes.start(PROCESS, it.id().toString(), Map.of("initiativeId", it.initiative().toString()));
         return table.get(it.id());
     }
 }

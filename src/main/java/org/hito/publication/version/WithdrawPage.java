@@ -4,6 +4,8 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
@@ -18,22 +20,28 @@ import org.hito.platform.StateMoved;
 import org.hito.workflow.engine.Processes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
-import org.springframework.stereotype.Component;
+import org.springframework.core.annotation.Order;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Takes a page from the public, or back from whoever was to approve it: at once, and without asking anybody. Its director may, whoever
- * approves, and administrators. Nobody is invited to join what has ended, so the page goes with its initiative; one that operated and was
- * closed in order leaves its last page, which says so.
+ * Withdraws a published or submitted version at once. The director, the approver and administrators may do this. The
+ * page is also withdrawn when its initiative ends, except that an initiative which operated and closed in order keeps
+ * its last page, marked as ended.
  */
-@Component
-public class WithdrawPage {
+@Order(2)
+@CommandRoute(
+        name = "withdraw-publication",
+        summary = "Withdraw a published or submitted version of the public page",
+        page = "/initiatives/{id}/publications/{number}/withdraw",
+        operation = "version_withdraw",
+        may = "withdraw",
+        notice = "publication.withdrawn")
+public class WithdrawPage implements ButtonCommand<PageVersion, PageVersion> {
 
     private static final String WITHDRAWN = "publication.version-withdrawn";
 
     private final VersionTable table;
-    private final Versions versions;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
     private final Approvers approvers;
@@ -43,19 +51,8 @@ public class WithdrawPage {
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    WithdrawPage(
-            VersionTable table,
-            Versions versions,
-            Initiatives initiatives,
-            InitiativeAccess access,
-            Approvers approvers,
-            People people,
-            Processes processes,
-            VersionTrail trail,
-            CurrentActor currentActor,
-            Clock clock) {
+    WithdrawPage(VersionTable table, Initiatives initiatives, InitiativeAccess access, Approvers approvers, People people, Processes processes, VersionTrail trail, CurrentActor currentActor, Clock clock) {
         this.table = table;
-        this.versions = versions;
         this.initiatives = initiatives;
         this.access = access;
         this.approvers = approvers;
@@ -66,7 +63,7 @@ public class WithdrawPage {
         this.clock = clock;
     }
 
-    /** For whoever reads the version. */
+    @Override
     public Permission permission(PageVersion it) {
         boolean answerable = people.current().has(Role.ADMINISTRATOR) || approvers.answers(it);
         Permission permission = answerable ? Permission.granted() : access.permission(initiatives.get(it.initiative()), TeamRole.DIRECTOR);
@@ -77,12 +74,8 @@ public class WithdrawPage {
         return it.status() == VersionStatus.TO_APPROVE || it.status() == VersionStatus.PUBLISHED;
     }
 
-    @Transactional
-    public PageVersion execute(UUID initiative, int number) {
-        versions.readable(initiative);
-        table.lock(initiative);
-        PageVersion it = versions.of(initiative, number);
-        permission(it).require();
+    @Override
+    public PageVersion execute(PageVersion it) {
         withdraw(it, currentActor.person());
         return table.get(it.id());
     }

@@ -8,6 +8,8 @@ import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.council.minutes.MinutesScene.Council;
 import org.hito.testing.As;
 import org.hito.testing.Community;
@@ -52,10 +54,7 @@ class MinutesMayTest {
     Community community;
 
     @Autowired
-    ApproveMinutes approve;
-
-    @Autowired
-    SignMinutes sign;
+    Commands runner;
 
     @Autowired
     MockMvc mvc;
@@ -72,13 +71,13 @@ class MinutesMayTest {
         Council council = scene.council();
         UUID id = scene.held(council);
         if (state != State.DRAFT) {
-            community.run(council.chair(), () -> approve.execute(id));
+            community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
         }
         if (state == State.SIGNED_BY_CHAIR || state == State.SIGNED) {
-            community.run(council.chair(), () -> sign.execute(id, MinutesScene.PASSWORD, "Firmo."));
+            community.run(council.chair(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, "Firmo.", null)));
         }
         if (state == State.SIGNED) {
-            community.run(council.secretary(), () -> sign.execute(id, MinutesScene.PASSWORD, "Firmo."));
+            community.run(council.secretary(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, "Firmo.", null)));
         }
         Map.of(
                         "chair", council.chair(),

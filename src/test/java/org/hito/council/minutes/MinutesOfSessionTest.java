@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.council.body.GiveSubstitute;
 import org.hito.council.minutes.MinutesScene.Council;
 import org.hito.council.round.CastBallot;
@@ -26,6 +28,7 @@ import org.hito.council.session.CloseSession;
 import org.hito.council.session.ConveneSession;
 import org.hito.council.session.CountPoint;
 import org.hito.council.session.OpenPoint;
+import org.hito.council.session.SentWords;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.TakeAttendance;
 import org.hito.platform.MovableClock;
@@ -60,16 +63,7 @@ class MinutesOfSessionTest {
     TakeAttendance attend;
 
     @Autowired
-    OpenPoint open;
-
-    @Autowired
-    CountPoint count;
-
-    @Autowired
-    AddRemark remark;
-
-    @Autowired
-    CloseSession close;
+    Commands runner;
 
     @Autowired
     Recuse recuse;
@@ -85,12 +79,6 @@ class MinutesOfSessionTest {
 
     @Autowired
     MinutesPaper paper;
-
-    @Autowired
-    ApproveMinutes approve;
-
-    @Autowired
-    SignMinutes sign;
 
     Council council;
     UUID session;
@@ -139,7 +127,7 @@ class MinutesOfSessionTest {
         vote(first, substitute, conditions("Sumar dos universidades", LocalDate.of(2027, 6, 1)));
         vote(first, council.members().get(4), conditions("Firmar el convenio", LocalDate.of(2027, 5, 3)));
         counted(first, 1);
-        community.run(council.members().get(1), () -> remark.execute(session, "Pido que conste mi apoyo."));
+        community.run(council.members().get(1), () -> runner.run(AddRemark.class, Target.of(session), new SentWords(null, null, "Pido que conste mi apoyo.", null, null, null)));
         point(2);
         for (int member : List.of(0, 1, 2, 4)) {
             vote(second, council.members().get(member), new Said(Vote.RETURN, "Falta el mapa", List.of()));
@@ -149,14 +137,14 @@ class MinutesOfSessionTest {
         there(Map.of(1, AttendanceMode.ABSENT, 3, AttendanceMode.ABSENT, 5, AttendanceMode.ABSENT));
         point(3);
         clock.advance(Duration.ofMinutes(5));
-        community.run(council.secretary(), () -> close.execute(session));
+        community.run(council.secretary(), () -> runner.run(CloseSession.class, Target.of(session), SentWords.NONE));
 
         UUID id = scene.ofSession(session);
         byte[] draft = paper.of(as(council.chair(), id), "es");
         assertThat(paper.of(as(council.chair(), id), "es")).isEqualTo(draft);
-        community.run(council.chair(), () -> approve.execute(id));
-        community.run(council.chair(), () -> sign.execute(id, MinutesScene.PASSWORD, "Así fue."));
-        community.run(council.secretary(), () -> sign.execute(id, MinutesScene.PASSWORD, "Doy fe."));
+        community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
+        community.run(council.chair(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, "Así fue.", null)));
+        community.run(council.secretary(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, "Doy fe.", null)));
 
         Minutes minutes = as(council.chair(), id);
         byte[] pdf = paper.of(minutes, "es");
@@ -204,12 +192,12 @@ class MinutesOfSessionTest {
     }
 
     private void point(int number) {
-        community.run(council.secretary(), () -> open.execute(session, number));
+        community.run(council.secretary(), () -> runner.run(OpenPoint.class, Target.of(session).with("number", number), SentWords.NONE));
     }
 
     private void counted(Round of, int number) {
         if (voted(of).open()) {
-            community.run(council.chair(), () -> count.execute(session, number));
+            community.run(council.chair(), () -> runner.run(CountPoint.class, Target.of(session).with("number", number)));
         }
     }
 

@@ -14,6 +14,8 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.HistoryQuery;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.council.minutes.MinutesScene.Council;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Vote;
@@ -52,13 +54,7 @@ class MinutesTest {
     MinutesPaper paper;
 
     @Autowired
-    ApproveMinutes approve;
-
-    @Autowired
-    SignMinutes sign;
-
-    @Autowired
-    CorrectMinutes correct;
+    Commands runner;
 
     @Autowired
     History history;
@@ -148,10 +144,10 @@ class MinutesTest {
     void two_sign_and_nothing_changes_any_more() throws IOException {
         Council council = scene.council();
         UUID id = scene.held(council);
-        community.run(council.chair(), () -> approve.execute(id));
-        community.run(council.secretary(), () -> sign.execute(id, MinutesScene.PASSWORD, STATEMENT));
+        community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
+        community.run(council.secretary(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null)));
         assertThat(as(council.chair(), id).status()).isEqualTo(MinutesStatus.APPROVED);
-        community.run(council.chair(), () -> sign.execute(id, MinutesScene.PASSWORD, STATEMENT));
+        community.run(council.chair(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null)));
 
         Minutes signed = as(council.chair(), id);
         assertThat(signed.status()).isEqualTo(MinutesStatus.SIGNED);
@@ -190,7 +186,7 @@ class MinutesTest {
     void approved_minutes_never_change_their_words() {
         Council council = scene.council();
         UUID id = scene.held(council);
-        community.run(council.chair(), () -> approve.execute(id));
+        community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
 
         assertThatThrownBy(() -> jdbc.sql("UPDATE council_minutes SET text = '{}' WHERE id = ?")
                         .param(id)
@@ -202,20 +198,20 @@ class MinutesTest {
     void only_whoever_presided_approves_and_only_the_two_sign() {
         Council council = scene.council();
         UUID id = scene.held(council);
-        assertThatThrownBy(() -> community.run(council.secretary(), () -> approve.execute(id)))
+        assertThatThrownBy(() -> community.run(council.secretary(), () -> runner.run(ApproveMinutes.class, Target.of(id))))
                 .isInstanceOf(NotAllowed.class);
         assertThatThrownBy(
-                        () -> community.run(council.chair(), () -> sign.execute(id, MinutesScene.PASSWORD, STATEMENT)))
+                        () -> community.run(council.chair(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null))))
                 .isInstanceOf(StateMoved.class);
-        community.run(council.chair(), () -> approve.execute(id));
-        assertThatThrownBy(() -> community.run(council.chair(), () -> approve.execute(id)))
+        community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
+        assertThatThrownBy(() -> community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id))))
                 .isInstanceOf(StateMoved.class);
         assertThatThrownBy(() -> community.run(
-                        council.members().get(1), () -> sign.execute(id, MinutesScene.PASSWORD, STATEMENT)))
+                        council.members().get(1), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null))))
                 .isInstanceOf(NotAllowed.class);
-        community.run(council.chair(), () -> sign.execute(id, MinutesScene.PASSWORD, STATEMENT));
+        community.run(council.chair(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null)));
         assertThatThrownBy(
-                        () -> community.run(council.chair(), () -> sign.execute(id, MinutesScene.PASSWORD, STATEMENT)))
+                        () -> community.run(council.chair(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null))))
                 .isInstanceOf(StateMoved.class);
     }
 
@@ -223,17 +219,17 @@ class MinutesTest {
     void a_wrong_password_signs_nothing_is_on_record_and_is_throttled() {
         Council council = scene.council();
         UUID id = scene.held(council);
-        community.run(council.chair(), () -> approve.execute(id));
-        assertThatThrownBy(() -> community.run(council.chair(), () -> sign.execute(id, "guess", STATEMENT)))
+        community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
+        assertThatThrownBy(() -> community.run(council.chair(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature("guess", STATEMENT, null))))
                 .isInstanceOf(FieldsRefused.class);
         assertThat(as(council.chair(), id).signatures()).isEmpty();
         assertThat(events(council)).endsWith("council.minutes-signature-refused");
         for (int i = 0; i < 4; i++) {
-            assertThatThrownBy(() -> community.run(council.chair(), () -> sign.execute(id, "guess", STATEMENT)))
+            assertThatThrownBy(() -> community.run(council.chair(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature("guess", STATEMENT, null))))
                     .isInstanceOf(FieldsRefused.class);
         }
         assertThatThrownBy(
-                        () -> community.run(council.chair(), () -> sign.execute(id, MinutesScene.PASSWORD, STATEMENT)))
+                        () -> community.run(council.chair(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null))))
                 .isInstanceOf(TooMany.class);
         assertThat(as(council.chair(), id).signatures()).isEmpty();
     }
@@ -243,15 +239,15 @@ class MinutesTest {
         Council council = scene.council();
         UUID id = scene.held(council);
         assertThatThrownBy(() -> community.run(
-                        council.secretary(), () -> correct.execute(id, "Donde dice 15:04 son las 15:05.")))
+                        council.secretary(), () -> runner.run(CorrectMinutes.class, Target.of(id), new SentCorrection("Donde dice 15:04 son las 15:05.", null)).id()))
                 .isInstanceOf(StateMoved.class);
         closed(council, id);
         byte[] before = paper.of(as(council.chair(), id), "es");
-        assertThatThrownBy(() -> community.run(council.chair(), () -> correct.execute(id, "x")))
+        assertThatThrownBy(() -> community.run(council.chair(), () -> runner.run(CorrectMinutes.class, Target.of(id), new SentCorrection("x", null)).id()))
                 .isInstanceOf(NotAllowed.class);
 
         UUID additional =
-                community.as(council.secretary(), () -> correct.execute(id, "Donde dice 15:04 son las 15:05."));
+                community.as(council.secretary(), () -> runner.run(CorrectMinutes.class, Target.of(id), new SentCorrection("Donde dice 15:04 son las 15:05.", null)).id());
 
         Minutes correction = as(council.chair(), additional);
         Minutes corrected = as(council.chair(), id);
@@ -348,9 +344,9 @@ class MinutesTest {
     }
 
     private void closed(Council council, UUID id) {
-        community.run(council.chair(), () -> approve.execute(id));
-        community.run(council.chair(), () -> sign.execute(id, MinutesScene.PASSWORD, STATEMENT));
-        community.run(council.secretary(), () -> sign.execute(id, MinutesScene.PASSWORD, STATEMENT));
+        community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
+        community.run(council.chair(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null)));
+        community.run(council.secretary(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null)));
     }
 
     /** The first of the annex that is called so. */

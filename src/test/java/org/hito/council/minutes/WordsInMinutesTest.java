@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.council.minutes.MinutesScene.Council;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Vote;
@@ -32,6 +34,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import org.springframework.util.MultiValueMap;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Chair and secretary word the draft; the record stays, nobody writes over another unread, and the approval freezes all of it. */
@@ -56,7 +59,7 @@ class WordsInMinutesTest {
     MinutesProofs proofs;
 
     @Autowired
-    ApproveMinutes approve;
+    Commands runner;
 
     @Autowired
     MockMvc mvc;
@@ -116,9 +119,9 @@ class WordsInMinutesTest {
         assertThat(worded.spanish().words()).containsAll(factsOf(drafted));
         assertThat(proofs.entryHash(worded)).isNotEqualTo(proofs.entryHash(drafted));
 
-        assertThatThrownBy(() -> community.run(council.chair(), () -> approve.execute(id, drafted.digest())))
+        assertThatThrownBy(() -> community.run(council.chair(), () -> approve(id, drafted.digest())))
                 .isInstanceOf(StateMoved.class);
-        community.run(council.chair(), () -> approve.execute(id, worded.digest()));
+        community.run(council.chair(), () -> approve(id, worded.digest()));
         api(409, council.secretary(), post(path() + "/points/1"), sent("Otro", "Otra cosa"));
         assertThat(minutes().digest()).isEqualTo(worded.digest());
     }
@@ -329,5 +332,9 @@ class WordsInMinutesTest {
         String body = answer.getContentAsString(StandardCharsets.UTF_8);
         assertThat(answer.getStatus()).as(body).isEqualTo(status);
         return body;
+    }
+
+    private void approve(UUID id, String digest) {
+        runner.run(ApproveMinutes.class, new Target(Map.of("id", id.toString()), MultiValueMap.fromSingleValue(Map.of("digest", digest))));
     }
 }

@@ -16,6 +16,8 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.GiveSeat;
 import org.hito.council.round.CouncilScene;
@@ -58,10 +60,7 @@ class SessionEdgeTest {
     CommunityCalendar calendar;
 
     @Autowired
-    OpenPoint open;
-
-    @Autowired
-    CloseSession close;
+    Commands runner;
 
     @Autowired
     MovableClock clock;
@@ -253,12 +252,12 @@ class SessionEdgeTest {
         UUID secretary = scene.secretary(council);
         UUID session = client.id(begun(council, secretary, "Sede de la feria"));
         List<Throwable> opening = race(List.of(
-                () -> scene.run(secretary, () -> open.execute(session, 1)),
-                () -> scene.run(council.chair(), () -> open.execute(session, 2))));
+                () -> scene.run(secretary, () -> runner.run(OpenPoint.class, Target.of(session).with("number", 1), SentWords.NONE)),
+                () -> scene.run(council.chair(), () -> runner.run(OpenPoint.class, Target.of(session).with("number", 2), SentWords.NONE))));
         assertThat(opening).singleElement().isInstanceOf(StateMoved.class);
         List<Throwable> closing = race(List.of(
-                () -> scene.run(council.chair(), () -> close.execute(session)),
-                () -> scene.run(council.chair(), () -> close.execute(session))));
+                () -> scene.run(council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SentWords.NONE)),
+                () -> scene.run(council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SentWords.NONE))));
         assertThat(closing).singleElement().isInstanceOf(StateMoved.class);
         assertThat(client.trailOf(council.body())).containsOnlyOnce("council.session-closed");
     }
@@ -271,8 +270,8 @@ class SessionEdgeTest {
         UUID session = client.id(path);
 
         List<Throwable> refused = race(List.of(
-                () -> scene.run(secretary, () -> open.execute(session, 2)),
-                () -> scene.run(council.chair(), () -> close.execute(session))));
+                () -> scene.run(secretary, () -> runner.run(OpenPoint.class, Target.of(session).with("number", 2), SentWords.NONE)),
+                () -> scene.run(council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SentWords.NONE))));
 
         assertThat(refused).hasSizeLessThan(2).hasOnlyElementsOfType(StateMoved.class);
         String closed = client.ok(secretary, get(path), null);
@@ -288,13 +287,13 @@ class SessionEdgeTest {
         UUID secretary = scene.secretary(council);
         String path = begun(council, secretary, "Sede de la feria");
         UUID session = client.id(path);
-        scene.run(secretary, () -> open.execute(session, 1));
+        scene.run(secretary, () -> runner.run(OpenPoint.class, Target.of(session).with("number", 1), SentWords.NONE));
         UUID round = scene.last(council).id();
         scene.run(council.chair(), () -> scene.cast(round, Vote.APPROVE));
 
         List<Throwable> refused = race(List.of(
                 () -> scene.run(council.members().get(1), () -> scene.cast(round, Vote.APPROVE)),
-                () -> scene.run(council.chair(), () -> close.execute(session))));
+                () -> scene.run(council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SentWords.NONE))));
 
         assertThat(refused).hasSizeLessThan(2).hasOnlyElementsOfType(StateMoved.class);
         boolean counted = scene.rounds(council).stream()
@@ -317,8 +316,8 @@ class SessionEdgeTest {
         UUID second = client.id(begun(council, secretary, "Nueva sede"));
 
         List<Throwable> refused = race(List.of(
-                () -> scene.run(council.chair(), () -> close.execute(first)),
-                () -> scene.run(secretary, () -> close.execute(second))));
+                () -> scene.run(council.chair(), () -> runner.run(CloseSession.class, Target.of(first), SentWords.NONE)),
+                () -> scene.run(secretary, () -> runner.run(CloseSession.class, Target.of(second), SentWords.NONE))));
 
         assertThat(refused).isEmpty();
         assertThat(numbers(council)).containsExactly(1, 2);

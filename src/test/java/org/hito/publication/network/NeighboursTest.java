@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.hito.audit.Trail;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.platform.BadInput;
 import org.hito.platform.MovableClock;
@@ -47,6 +49,9 @@ class NeighboursTest {
 
     @Autowired
     Neighbours asInstalled;
+
+    @Autowired
+    Commands runner;
 
     @Autowired
     CommunityShape shape;
@@ -155,7 +160,7 @@ class NeighboursTest {
     @Test
     void onlyAdministratorsNameCommunitiesAndOnlyByPlainAddresses() {
         UUID director = community.person("director", "DIRECTOR");
-        assertThatThrownBy(() -> community.as(director, () -> neighbours.name(address())))
+        assertThatThrownBy(() -> community.as(director, () -> runner.run(AddCommunity.class, Target.of((UUID) null), new AddCommunity.SentCommunity(address()))))
                 .isInstanceOf(NotAllowed.class);
         PublicAddresses addresses = new PublicAddresses(false);
         for (String wrong : List.of(

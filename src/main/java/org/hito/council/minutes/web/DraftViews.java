@@ -6,15 +6,19 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.command.ApiView;
+import org.hito.command.Commands;
 import org.hito.council.minutes.AgreeTasks;
 import org.hito.council.minutes.Agreed;
 import org.hito.council.minutes.AgreedTask;
 import org.hito.council.minutes.DraftComment;
 import org.hito.council.minutes.DraftDesk;
+import org.hito.council.minutes.DraftId;
 import org.hito.council.minutes.DraftPoint;
 import org.hito.council.minutes.Minutes;
+import org.hito.council.minutes.MinutesContext;
 import org.hito.council.minutes.MinutesList;
-import org.hito.council.minutes.MinutesMay;
+import org.hito.council.minutes.PointComments;
 import org.hito.council.minutes.Sharing;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -25,28 +29,29 @@ import org.springframework.stereotype.Component;
 
 /** Drafts as their readers see them, with names. */
 @Component
-class DraftViews {
+class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
 
     private final MinutesList list;
-    private final MinutesMay may;
     private final DraftDesk desk;
     private final AgreeTasks agree;
     private final People people;
     private final CommunityCalendar calendar;
+    private final MinutesContext.Loader contexts;
+    private final Commands commands;
 
-    DraftViews(
-            MinutesList list,
-            MinutesMay may,
-            DraftDesk desk,
-            AgreeTasks agree,
-            People people,
-            CommunityCalendar calendar) {
+    DraftViews(MinutesList list, DraftDesk desk, AgreeTasks agree, People people, CommunityCalendar calendar, MinutesContext.Loader contexts, Commands commands) {
         this.list = list;
-        this.may = may;
         this.desk = desk;
         this.agree = agree;
         this.people = people;
         this.calendar = calendar;
+        this.contexts = contexts;
+        this.commands = commands;
+    }
+
+    @Override
+    public DraftView view(DraftId result) {
+        return of(result.minutes());
     }
 
     DraftView of(UUID id) {
@@ -70,11 +75,11 @@ class DraftViews {
                 desk.sharing(minutes).map(Sharing::until).orElse(null),
                 desk.open(minutes),
                 points.stream().map(it -> point(it, comments, tasks, names)).toList(),
-                may.of(minutes));
+                commands.may(contexts.of(minutes)));
     }
 
-    /** What members said about a point, for whoever words it. */
-    List<DraftView.CommentView> comments(DraftPoint point) {
+    @Override
+    public List<DraftView.CommentView> on(DraftPoint point) {
         List<DraftComment> comments = desk.comments(point.minutes()).stream()
                 .filter(it -> it.point().equals(point.id()))
                 .toList();

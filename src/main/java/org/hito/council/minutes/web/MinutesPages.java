@@ -1,17 +1,20 @@
 package org.hito.council.minutes.web;
 
+import org.hito.council.minutes.SentSignature;
 import java.util.UUID;
-import org.hito.council.minutes.DraftActs;
+import org.hito.command.Commands;
+import org.hito.command.Target;
+import org.hito.council.minutes.DraftDesk;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.MinutesPaper;
 import org.hito.council.minutes.MinutesReading;
+import org.hito.council.minutes.SignMinutes;
 import org.hito.council.minutes.WrittenVotes;
 import org.hito.form.FormInvalid;
 import org.hito.identity.DemoProfile;
 import org.hito.identity.FieldsRefused;
 import org.hito.platform.Ids;
-import org.hito.workflow.task.ActTold;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.ResponseEntity;
@@ -24,7 +27,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Minutes to read, to approve, to sign and to correct. */
+/** The pages of minutes, including the form for signing them. */
 @Controller
 @RequestMapping("/minutes")
 class MinutesPages {
@@ -33,33 +36,22 @@ class MinutesPages {
 
     private final MinutesList list;
     private final MinutesViews views;
-    private final MinutesActs acts;
     private final MinutesPaper paper;
     private final MinutesReading reading;
-    private final DraftActs draft;
     private final DemoProfile demo;
-    private final ActTold told;
     private final WrittenVotes votes;
+    private final Commands commands;
+    private final DraftDesk draft;
 
-    MinutesPages(
-            MinutesList list,
-            MinutesViews views,
-            MinutesActs acts,
-            MinutesPaper paper,
-            MinutesReading reading,
-            DraftActs draft,
-            DemoProfile demo,
-            ActTold told,
-            WrittenVotes votes) {
+    MinutesPages(MinutesList list, MinutesViews views, MinutesPaper paper, MinutesReading reading, DemoProfile demo, WrittenVotes votes, DraftDesk draft, Commands commands) {
         this.list = list;
         this.views = views;
-        this.acts = acts;
         this.paper = paper;
         this.reading = reading;
-        this.draft = draft;
         this.demo = demo;
-        this.told = told;
         this.votes = votes;
+        this.draft = draft;
+        this.commands = commands;
     }
 
     @GetMapping
@@ -93,27 +85,6 @@ class MinutesPages {
         return MinutesDownload.of(minutes, paper, MinutesViews.language());
     }
 
-    @PostMapping("/votes/{id}")
-    String tell(
-            @PathVariable String id,
-            @RequestParam(required = false) @Nullable String secretary,
-            RedirectAttributes flash) {
-        UUID round = Ids.of(id);
-        return told.made("/minutes", flash, () -> page(acts.tell(round, new SentVote(secretary, null))));
-    }
-
-    @PostMapping("/{id}/approve")
-    String approve(
-            @PathVariable String id,
-            @RequestParam(required = false) @Nullable String digest,
-            RedirectAttributes flash) {
-        UUID minutes = Ids.of(id);
-        return told.typed(page(minutes), flash, () -> {
-            acts.approve(minutes, digest);
-            return "council.minutes.approved";
-        });
-    }
-
     @PostMapping("/{id}/signatures")
     String sign(
             @PathVariable String id,
@@ -122,7 +93,7 @@ class MinutesPages {
             RedirectAttributes flash) {
         UUID minutes = Ids.of(id);
         try {
-            acts.sign(minutes, new SentSignature(password, statement, null));
+            commands.run(SignMinutes.class, Target.of(minutes), new SentSignature(password, statement, null));
             flash.addFlashAttribute("notice", "council.minutes.signed-notice");
             return "redirect:" + page(minutes);
         } catch (FieldsRefused refused) {
@@ -137,21 +108,6 @@ class MinutesPages {
         flash.addFlashAttribute("signError", error);
         flash.addFlashAttribute("statement", statement);
         return "redirect:" + page(minutes) + "#sign";
-    }
-
-    @PostMapping("/{id}/corrections")
-    String correct(
-            @PathVariable String id, @RequestParam(required = false) @Nullable String text, RedirectAttributes flash) {
-        UUID minutes = Ids.of(id);
-        try {
-            UUID additional = acts.correct(minutes, new SentCorrection(text, null));
-            flash.addFlashAttribute("notice", "council.minutes.corrected-notice");
-            return "redirect:" + page(additional);
-        } catch (FormInvalid invalid) {
-            flash.addFlashAttribute("noticeTone", "bad");
-            flash.addFlashAttribute("notice", invalid.errors().get(0).message());
-            return "redirect:" + page(minutes);
-        }
     }
 
     private static String page(UUID minutes) {

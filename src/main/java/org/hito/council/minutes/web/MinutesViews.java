@@ -7,8 +7,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.command.ApiView;
+import org.hito.command.Commands;
 import org.hito.council.minutes.Minutes;
-import org.hito.council.minutes.MinutesMay;
+import org.hito.council.minutes.MinutesContext;
+import org.hito.council.minutes.MinutesId;
+import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.MinutesPaper;
 import org.hito.council.minutes.WrittenVotes;
 import org.hito.council.round.Round;
@@ -23,27 +27,34 @@ import org.springframework.stereotype.Component;
 @Component
 public class MinutesViews {
 
-    private final MinutesMay may;
     private final MinutesPaper paper;
     private final WrittenVotes votes;
     private final People people;
     private final CommunityCalendar calendar;
+    private final MinutesContext.Loader contexts;
+    private final Commands commands;
 
-    MinutesViews(MinutesMay may, MinutesPaper paper, WrittenVotes votes, People people, CommunityCalendar calendar) {
-        this.may = may;
+    MinutesViews(MinutesPaper paper, WrittenVotes votes, People people, CommunityCalendar calendar, MinutesContext.Loader contexts, Commands commands) {
         this.paper = paper;
         this.votes = votes;
         this.people = people;
         this.calendar = calendar;
+        this.contexts = contexts;
+        this.commands = commands;
     }
 
-    MinutesView of(Minutes it) {
+    MinutesView of(Minutes minutes) {
+        return of(contexts.of(minutes));
+    }
+
+    MinutesView of(MinutesContext context) {
+        Minutes it = context.minutes();
         Set<UUID> ids = new HashSet<>();
         it.signatures().forEach(signature -> ids.add(signature.person()));
         if (it.approval() != null) {
             ids.add(it.approval().by());
         }
-        return view(it, people.all(ids));
+        return view(context, people.all(ids));
     }
 
     public List<MinutesView.LineView> lines(Collection<Minutes> rows) {
@@ -58,7 +69,7 @@ public class MinutesViews {
                         calendar.at(it.about()),
                         it.corrects(),
                         it.correctedBy(),
-                        may.of(it)))
+                        commands.may(contexts.of(it))))
                 .toList();
     }
 
@@ -77,7 +88,8 @@ public class MinutesViews {
         return LocaleContextHolder.getLocale().getLanguage().equals("en") ? "en" : "es";
     }
 
-    private MinutesView view(Minutes it, Map<UUID, PersonView> names) {
+    private MinutesView view(MinutesContext context, Map<UUID, PersonView> names) {
+        Minutes it = context.minutes();
         Minutes.Approval approval = it.approval();
         return new MinutesView(
                 it.id(),
@@ -109,7 +121,7 @@ public class MinutesViews {
                                 signature.statement(),
                                 calendar.at(signature.at())))
                         .toList(),
-                may.of(it));
+                commands.may(context));
     }
 
     private static String username(Map<UUID, PersonView> names, UUID person) {
@@ -120,5 +132,23 @@ public class MinutesViews {
     private static String name(Map<UUID, PersonView> names, UUID person) {
         PersonView view = names.get(person);
         return view == null ? "" : view.displayName();
+    }
+
+    @Component
+    record OfMinutes(MinutesViews views) implements ApiView<MinutesContext, MinutesView> {
+
+        @Override
+        public MinutesView view(MinutesContext result) {
+            return views.of(result);
+        }
+    }
+
+    @Component
+    record OfId(MinutesViews views, MinutesList list) implements ApiView<MinutesId, MinutesView> {
+
+        @Override
+        public MinutesView view(MinutesId result) {
+            return views.of(list.visible(result.id()));
+        }
     }
 }

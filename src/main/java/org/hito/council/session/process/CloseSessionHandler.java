@@ -24,7 +24,7 @@ class CloseSessionHandler implements FormHandler<CloseSessionForm> {
     public Map<String, Object> submitted(TaskFacts task, CloseSessionForm form) {
         UUID session = UUID.fromString(task.businessKey());
         if (form.remark() != null && !form.remark().isBlank()) {
-            remarks.execute(session, form.remark().strip());
+            remarks.byTask(session, form.remark().strip());
         }
         close.byTask(session);
         return Map.of();

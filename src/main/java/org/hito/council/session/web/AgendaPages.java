@@ -1,16 +1,29 @@
 package org.hito.council.session.web;
 
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.hito.command.NotACommand;
+import org.hito.command.Redirect;
+import org.hito.command.Target;
 import org.hito.council.body.Bodies;
 import org.hito.council.session.ArrangeAgenda;
 import org.hito.council.session.KeepPapers;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
+import org.hito.council.session.SessionContext;
+import org.hito.council.session.TypedSlot;
+import org.hito.platform.AfterRequest;
+import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
-import org.hito.workflow.task.ActTold;
+import org.hito.platform.StateMoved;
+import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -33,152 +46,78 @@ class AgendaPages {
 
     private final SessionAccess access;
     private final SessionViews views;
-    private final AgendaActs acts;
-    private final ArrangeAgenda arrange;
     private final KeepPapers keep;
-    private final ActTold told;
     private final Bodies bodies;
+    private final MessageSource messages;
+    private final ArrangeAgenda arrange;
 
-    AgendaPages(
-            SessionAccess access,
-            SessionViews views,
-            AgendaActs acts,
-            ArrangeAgenda arrange,
-            KeepPapers keep,
-            ActTold told,
-            Bodies bodies) {
+    AgendaPages(SessionAccess access, SessionViews views, KeepPapers keep, Bodies bodies, ArrangeAgenda arrange, MessageSource messages) {
         this.access = access;
         this.views = views;
-        this.acts = acts;
-        this.arrange = arrange;
         this.keep = keep;
-        this.told = told;
         this.bodies = bodies;
+        this.arrange = arrange;
+        this.messages = messages;
     }
 
+    @TodayOnly
     @GetMapping("/agenda")
     String agenda(@PathVariable String id, Model model) {
-        Session session = seen(id);
-        arrange.permission(session, access.standing(session)).require();
-        SessionView meeting = views.of(session);
-        return show(
-                meeting,
-                meeting.agenda().stream()
-                        .map(it -> new Row(
-                                it,
-                                it.presenter(),
-                                it.minutes() == null ? null : String.valueOf(it.minutes()),
-                                it.secret()))
-                        .toList(),
-                model);
-    }
-
-    /**
-     * Keeps the order in which the points are sent, or shows it changed by one step.
-     *
-     * @param secret numbers of the points whose vote is ticked as secret
-     * @param ballots the page asks which are
-     * @param up the point that is to come one earlier, or null
-     * @param down the point that is to come one later, or null
-     */
-    @PostMapping("/agenda")
-    String agenda(
-            @PathVariable String id,
-            @RequestParam(defaultValue = "") List<Integer> point,
-            @RequestParam(required = false) String @Nullable [] presenter,
-            @RequestParam(required = false) String @Nullable [] minutes,
-            @RequestParam(defaultValue = "") List<Integer> secret,
-            @RequestParam(defaultValue = "false") boolean ballots,
-            @RequestParam(required = false) @Nullable Integer up,
-            @RequestParam(required = false) @Nullable Integer down,
-            Model model,
-            RedirectAttributes flash) {
-        Session session = seen(id);
-        if (up == null && down == null) {
-            return told.typed("/sessions/" + session.id(), flash, () -> {
-                acts.arrange(session.id(), sent(point, presenter, minutes, ballots ? secret : null));
-                return "council.agenda.arranged";
-            });
-        }
-        arrange.permission(session, access.standing(session)).require();
-        SessionView meeting = views.of(session);
-        List<Row> rows = new ArrayList<>();
-        for (int i = 0; i < point.size(); i++) {
-            int number = point.get(i);
-            int at = i;
-            meeting.agenda().stream()
-                    .filter(it -> it.number() == number)
-                    .forEach(it -> rows.add(new Row(
-                            it,
-                            typed(presenter, at),
-                            typed(minutes, at),
-                            ballots ? secret.contains(number) : it.secret())));
-        }
-        step(rows, up == null ? down : up, up == null ? 1 : -1);
-        model.addAttribute("moved", up == null ? down : up);
+        SessionView meeting = arrangeable(id);
+        List<Row> rows = meeting.agenda().stream()
+                .map(it -> new Row(it, it.presenter(), Objects.toString(it.minutes(), null), it.secret()))
+                .toList();
         return show(meeting, rows, model);
     }
 
-    private static void step(List<Row> rows, @Nullable Integer number, int by) {
-        for (int i = 0; i < rows.size(); i++) {
-            if (number != null && rows.get(i).point().number() == number) {
-                if (i + by >= 0 && i + by < rows.size()) {
-                    Collections.swap(rows, i, i + by);
-                }
-                return;
-            }
+    @NotACommand(NotACommand.Reason.FORM_SUPPORT)
+    @PostMapping(path = "/agenda", params = "up")
+    String up(@PathVariable String id, @RequestParam int up, HttpServletRequest request, Model model) {
+        return shift(id, up, -1, request, model);
+    }
+
+    @NotACommand(NotACommand.Reason.FORM_SUPPORT)
+    @PostMapping(path = "/agenda", params = {"down", "!up"})
+    String down(@PathVariable String id, @RequestParam int down, HttpServletRequest request, Model model) {
+        return shift(id, down, 1, request, model);
+    }
+
+    /** Shows the typed rows again with one point moved by one place, without saving. */
+    private String shift(String id, int number, int by, HttpServletRequest request, Model model) {
+        SessionView meeting = arrangeable(id);
+        List<Row> rows = new ArrayList<>();
+        for (TypedSlot typed : TypedSlot.all(Target.of(request))) {
+            meeting.agenda().stream()
+                    .filter(it -> it.number() == typed.number())
+                    .forEach(it -> rows.add(new Row(
+                            it, typed.presenter(), typed.minutes(), Objects.requireNonNullElse(typed.secret(), it.secret()))));
         }
-    }
-
-    private static SentAgenda sent(
-            List<Integer> points,
-            String @Nullable [] presenters,
-            String @Nullable [] minutes,
-            @Nullable List<Integer> secret) {
-        List<SentAgenda.SentSlot> slots = new ArrayList<>();
-        for (int i = 0; i < points.size(); i++) {
-            slots.add(new SentAgenda.SentSlot(
-                    points.get(i),
-                    typed(presenters, i),
-                    number(typed(minutes, i)),
-                    secret == null ? null : secret.contains(points.get(i))));
+        int from = rows.stream().map(it -> it.point().number()).toList().indexOf(number);
+        if (from >= 0 && from + by >= 0 && from + by < rows.size()) {
+            Collections.swap(rows, from, from + by);
         }
-        return new SentAgenda(slots, null);
+        model.addAttribute("moved", number);
+        return show(meeting, rows, model);
     }
 
-    private static @Nullable String typed(String @Nullable [] all, int i) {
-        return all == null || i >= all.length ? null : all[i];
-    }
-
-    /** What is no number is too long for a point, and refused as such. */
-    private static @Nullable Integer number(@Nullable String typed) {
-        if (typed == null || typed.isBlank()) {
-            return null;
-        }
-        return typed.strip().matches("[0-9]{1,6}") ? Integer.valueOf(typed.strip()) : Integer.MAX_VALUE;
-    }
-
+    @NotACommand(NotACommand.Reason.UPLOAD)
     @PostMapping("/items/{number}/papers")
-    String add(
-            @PathVariable String id,
-            @PathVariable int number,
-            @RequestParam MultipartFile file,
-            RedirectAttributes flash) {
+    String add(@PathVariable String id, @PathVariable int number, @RequestParam MultipartFile file, RedirectAttributes flash, Locale locale) {
         Session session = seen(id);
-        return told.typed("/sessions/" + session.id(), flash, () -> {
+        Redirect back = new Redirect("/sessions/" + session.id(), Map.of());
+        try {
             keep.add(session.id(), number, AgendaApi.name(file), file);
-            return "council.agenda.paper-added";
-        });
+            return back.notice("council.agenda.paper-added").send(flash);
+        } catch (BadInput | StateMoved rejected) {
+            AfterRequest.told(rejected);
+            return back.notice(messages.getMessage(rejected.messageKey(), rejected.args(), locale), "bad").send(flash);
+        }
     }
 
-    @PostMapping("/papers/{paper}/remove")
-    String remove(@PathVariable String id, @PathVariable String paper, RedirectAttributes flash) {
-        Session session = seen(id);
-        return told.on(
-                "/sessions/" + session.id(),
-                flash,
-                "council.agenda.paper-removed",
-                () -> keep.remove(session.id(), Ids.of(paper)));
+    private SessionView arrangeable(String id) {
+        SessionContext context = access.context(seen(id));
+        arrange.permission(context).and(arrange.precondition(context)).require();
+        return views.of(context);
     }
 
     private String show(SessionView meeting, List<Row> rows, Model model) {

@@ -3,17 +3,13 @@ package org.hito.council.session.web;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.body.Bodies;
+import org.hito.council.body.Body;
 import org.hito.council.session.NamedAgendas;
 import org.hito.council.session.NamedAgendas.NamedAgenda;
 import org.hito.council.session.SessionAccess;
 import org.hito.platform.Ids;
-import org.hito.platform.NotAllowed;
-import org.hito.platform.NotFound;
-import org.springframework.http.HttpStatus;
-import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /** The agendas among which whoever convenes a body chooses, beside its usual one. */
@@ -40,25 +36,13 @@ class AgendasOfBody {
                 .toList();
     }
 
-    @DeleteMapping("/api/bodies/{id}/agendas/{agenda}")
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    void remove(@PathVariable String id, @PathVariable String agenda) {
-        agendas.remove(get(id, agenda));
-    }
-
-    /** For whoever may convene its body. */
     NamedAgenda get(String body, String agenda) {
-        UUID convened = convened(body);
-        return agendas.find(Ids.of(agenda, "problem.agenda-not-found"))
-                .filter(it -> it.body().equals(convened))
-                .orElseThrow(() -> new NotFound("problem.agenda-not-found"));
+        return agendas.get(convened(body), agenda);
     }
 
     private UUID convened(String id) {
-        UUID body = Ids.of(id);
-        if (!access.convenes(bodies.get(body))) {
-            throw new NotAllowed("problem.not-convening");
-        }
-        return body;
+        Body body = bodies.get(Ids.of(id));
+        access.convening(body).require();
+        return body.id();
     }
 }

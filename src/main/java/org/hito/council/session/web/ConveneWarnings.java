@@ -14,7 +14,6 @@ import org.hito.council.rule.Call;
 import org.hito.council.rule.Reason;
 import org.hito.council.session.SessionAccess;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.web.Moments;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -45,9 +44,7 @@ class ConveneWarnings {
     /** Nothing of a day and an hour that are none. */
     List<String> of(UUID id, @Nullable String date, @Nullable String time) {
         Body body = bodies.get(id);
-        if (!access.convenes(body)) {
-            throw new NotAllowed("problem.not-convening");
-        }
+        access.convening(body).require();
         return Stream.concat(beyondSeats(body).stream(), over(date, time).stream())
                 .map(it -> it.in(texts, LocaleContextHolder.getLocale()))
                 .toList();

@@ -6,17 +6,22 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.command.Commands;
+import org.hito.command.NotACommand;
+import org.hito.command.Target;
 import org.hito.council.body.Bodies;
-import org.hito.council.session.AgendaPoint;
-import org.hito.council.session.NamedAgendas.NamedAgenda;
-import org.hito.council.session.Session;
+import org.hito.council.session.PointContext;
 import org.hito.council.session.SessionAccess;
-import org.hito.council.session.process.ConveneSessionStart;
-import org.hito.council.session.process.ShowOfHandsDesk;
+import org.hito.council.session.SessionId;
+import org.hito.council.session.WaitingMatters;
+import org.hito.council.session.process.ConveneSessionCommand;
+import org.hito.council.session.process.RecordShowOfHands;
 import org.hito.council.session.web.AgendasOfBody.AgendaView;
 import org.hito.form.FormInvalid;
 import org.hito.form.FormView;
 import org.hito.platform.Ids;
+import org.hito.platform.past.TodayOnly;
+import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.StartFormPage;
 import org.hito.workflow.task.StartFormPage.Around;
 import org.hito.workflow.task.TaskForms.Handed;
@@ -40,93 +45,68 @@ class SessionFormPages {
 
     private static final String HANDS = "council/session-hands";
 
-    private final ConveneSessionStart convene;
     private final ConveneWarnings warnings;
     private final AgendasOfBody agendas;
-    private final ShowOfHandsDesk hands;
     private final SessionAccess access;
     private final SessionViews views;
     private final Bodies bodies;
     private final StartFormPage page;
     private final MessageSource messages;
+    private final WaitingMatters matters;
+    private final Commands commands;
+    private final FormCommands forms;
+    private final RecordShowOfHands hands;
 
-    SessionFormPages(
-            ConveneSessionStart convene,
-            ConveneWarnings warnings,
-            AgendasOfBody agendas,
-            ShowOfHandsDesk hands,
-            SessionAccess access,
-            SessionViews views,
-            Bodies bodies,
-            StartFormPage page,
-            MessageSource messages) {
-        this.convene = convene;
+    SessionFormPages(ConveneWarnings warnings, AgendasOfBody agendas, SessionAccess access, SessionViews views, Bodies bodies, StartFormPage page, MessageSource messages, RecordShowOfHands hands, WaitingMatters matters, Commands commands, FormCommands forms) {
         this.warnings = warnings;
         this.agendas = agendas;
-        this.hands = hands;
         this.access = access;
         this.views = views;
         this.bodies = bodies;
         this.page = page;
         this.messages = messages;
+        this.hands = hands;
+        this.matters = matters;
+        this.commands = commands;
+        this.forms = forms;
     }
 
-    @GetMapping("/bodies/{id}/sessions/new")
-    String convene(@PathVariable String id, Model model) {
+    /** @param agenda the saved agenda that the form starts with, or null for the usual one */
+    @TodayOnly
+    @GetMapping({"/bodies/{id}/sessions/new", "/bodies/{id}/sessions/new/{agenda}"})
+    String convene(@PathVariable String id, @PathVariable(required = false) @Nullable String agenda, Model model) {
         UUID body = Ids.of(id);
-        return page.blank(around(body, null, model), convene.onPage(body), model);
+        UUID chosen = agenda == null ? null : agendas.get(id, agenda).id();
+        return page.blank(around(body, chosen, model), form(chosen == null ? body : chosen), model);
     }
 
-    /** The same with the points of another agenda of the body. */
-    @GetMapping("/bodies/{id}/sessions/new/{agenda}")
-    String convene(@PathVariable String id, @PathVariable String agenda, Model model) {
-        NamedAgenda chosen = agendas.get(id, agenda);
-        return page.blank(around(chosen.body(), chosen.id(), model), convene.onPage(chosen.id()), model);
-    }
-
-    @PostMapping({"/bodies/{id}/sessions/new/fields", "/bodies/{id}/sessions/new/{agenda}/fields"})
-    String fields(@PathVariable String id, @RequestParam MultiValueMap<String, String> params, Model model) {
+    @PostMapping({"/bodies/{id}/sessions/new", "/bodies/{id}/sessions/new/{agenda}"})
+    String convene(@PathVariable String id, @PathVariable(required = false) @Nullable String agenda, NativeWebRequest request, Model model, RedirectAttributes flash) {
         UUID body = Ids.of(id);
-        return page.fields(around(body, null, model), convene.onPage(body), params, model);
-    }
-
-    @PostMapping("/bodies/{id}/agendas/{agenda}/remove")
-    String remove(@PathVariable String id, @PathVariable String agenda, RedirectAttributes flash) {
-        agendas.remove(id, agenda);
-        flash.addFlashAttribute("notice", "council.agendas.removed");
-        return "redirect:/bodies/" + Ids.of(id) + "/sessions/new";
-    }
-
-    @PostMapping("/bodies/{id}/sessions/new")
-    String convene(@PathVariable String id, NativeWebRequest request, Model model, RedirectAttributes flash) {
-        UUID body = Ids.of(id);
-        return sent(around(body, null, model), convene.onPage(body), request, model, flash);
-    }
-
-    @PostMapping("/bodies/{id}/sessions/new/{agenda}")
-    String convene(
-            @PathVariable String id,
-            @PathVariable String agenda,
-            NativeWebRequest request,
-            Model model,
-            RedirectAttributes flash) {
-        NamedAgenda chosen = agendas.get(id, agenda);
-        return sent(around(chosen.body(), chosen.id(), model), convene.onPage(chosen.id()), request, model, flash);
-    }
-
-    private String sent(Around around, Handed handed, NativeWebRequest request, Model model, RedirectAttributes flash) {
-        return page.sent(around, handed, request, model, data -> {
-            UUID session = convene.submitted(data);
+        UUID chosen = agenda == null ? null : agendas.get(id, agenda).id();
+        return page.sent(around(body, chosen, model), form(chosen == null ? body : chosen), request, model, data -> {
+            SessionId session = forms.submit(ConveneSessionCommand.class, body, data);
             flash.addFlashAttribute("notice", "council.session.convened");
-            return "redirect:/sessions/" + session;
+            return "redirect:/sessions/" + session.id();
         });
     }
 
+    @NotACommand(NotACommand.Reason.FORM_SUPPORT)
+    @PostMapping({"/bodies/{id}/sessions/new/fields", "/bodies/{id}/sessions/new/{agenda}/fields"})
+    String fields(@PathVariable String id, @RequestParam MultiValueMap<String, String> params, Model model) {
+        UUID body = Ids.of(id);
+        return page.fields(around(body, null, model), form(body), params, model);
+    }
+
+    /** The page offers only the oldest waiting items. */
+    private Handed form(UUID bodyOrAgenda) {
+        return matters.onPage(forms.form(ConveneSessionCommand.class, bodyOrAgenda), "items");
+    }
+
+    @TodayOnly
     @GetMapping("/sessions/{id}/items/{number}/hands")
     String hands(@PathVariable String id, @PathVariable int number, Model model, Locale locale) {
-        Session session = access.visible(Ids.of(id));
-        ShowOfHandsDesk.Handed handed = hands.asked(session, session.point(number));
-        point(session, number, model);
+        RecordShowOfHands.Handed handed = hands.form(point(id, number, model));
         model.addAttribute("rows", handed.seats());
         return show(HANDS, model, FormView.of(handed.schema(), handed.data(), List.of(), messages, locale));
     }
@@ -141,22 +121,23 @@ class SessionFormPages {
             Model model,
             RedirectAttributes flash,
             Locale locale) {
-        Session session = access.visible(Ids.of(id));
-        AgendaPoint point = session.point(number);
-        hands.permission(session, point).require();
-        point(session, number, model);
-        ShowOfHandsDesk.Handed handed = rows == null
-                ? hands.asked(session, point)
-                : hands.shown(session, point, rows.stream().map(Ids::of).collect(Collectors.toSet()));
+        PointContext context = point(id, number, model);
+        RecordShowOfHands.Handed handed = rows == null
+                ? hands.form(context)
+                : hands.form(context, rows.stream().map(Ids::of).collect(Collectors.toSet()));
         model.addAttribute("rows", handed.seats());
         TypedForm typed = TypedForm.of(handed.schema(), handed.initial(), params);
         if (typed.isEdit()) {
             return show(HANDS, model, typed.again(List.of(), messages, locale));
         }
+        UUID session = context.session().id();
         try {
-            hands.put(session, point, handed, typed.data());
+            commands.execute(
+                    commands.definition(RecordShowOfHands.class),
+                    Target.of(session).with("number", number),
+                    locked -> hands.record(locked, handed, typed.data()));
             flash.addFlashAttribute("notice", "council.session.hands.noted");
-            return "redirect:/sessions/" + session.id();
+            return "redirect:/sessions/" + session;
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             return show(HANDS, model, typed.again(invalid.fieldErrors(), messages, locale));
@@ -187,11 +168,13 @@ class SessionFormPages {
                         body, data.path("date").asString(""), data.path("time").asString("")));
     }
 
-    private AgendaPoint point(Session session, int number, Model model) {
-        AgendaPoint point = session.point(number);
-        model.addAttribute("meeting", views.of(session));
-        model.addAttribute("point", point);
-        return point;
+    /** Loads the point for the page, if the user may record a show of hands on it. */
+    private PointContext point(String id, int number, Model model) {
+        PointContext context = access.context(access.visible(Ids.of(id))).point(number);
+        hands.permission(context).require();
+        model.addAttribute("meeting", views.of(context.parent()));
+        model.addAttribute("point", context.point());
+        return context;
     }
 
     private static String show(String page, Model model, FormView form) {

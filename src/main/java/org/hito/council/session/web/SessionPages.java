@@ -5,27 +5,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.Consumer;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.council.body.Bodies;
 import org.hito.council.round.SetDeadline;
-import org.hito.council.session.AgendaPoint;
-import org.hito.council.session.AgendaStatus;
 import org.hito.council.session.AgreedBefore;
 import org.hito.council.session.AttendanceMode;
-import org.hito.council.session.CountPoint;
 import org.hito.council.session.LastMinutes;
 import org.hito.council.session.MinutesOfSession;
 import org.hito.council.session.NoticePeriod;
-import org.hito.council.session.OpenPoint;
 import org.hito.council.session.ProposeForAgenda;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionStatus;
 import org.hito.council.session.TakeAttendance;
+import org.hito.council.session.process.RecordAttendance;
 import org.hito.platform.Constants;
 import org.hito.platform.Ids;
 import org.hito.platform.web.Moments;
-import org.hito.workflow.task.ActTold;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -46,11 +43,7 @@ class SessionPages {
 
     private final SessionAccess access;
     private final SessionViews views;
-    private final SessionActs acts;
     private final TakeAttendance attendance;
-    private final OpenPoint open;
-    private final CountPoint count;
-    private final ActTold told;
     private final MinutesOfSession minutes;
     private final Moments moments;
     private final ProposeForAgenda propose;
@@ -59,30 +52,12 @@ class SessionPages {
     private final Bodies bodies;
     private final AgreedBefore agreed;
     private final SetDeadline deadline;
+    private final Commands commands;
 
-    SessionPages(
-            SessionAccess access,
-            SessionViews views,
-            SessionActs acts,
-            TakeAttendance attendance,
-            OpenPoint open,
-            CountPoint count,
-            ActTold told,
-            MinutesOfSession minutes,
-            Moments moments,
-            ProposeForAgenda propose,
-            LastMinutes lastMinutes,
-            NoticePeriod noticePeriod,
-            Bodies bodies,
-            AgreedBefore agreed,
-            SetDeadline deadline) {
+    SessionPages(SessionAccess access, SessionViews views, TakeAttendance attendance, MinutesOfSession minutes, Moments moments, ProposeForAgenda propose, LastMinutes lastMinutes, NoticePeriod noticePeriod, Bodies bodies, AgreedBefore agreed, SetDeadline deadline, Commands commands) {
         this.access = access;
         this.views = views;
-        this.acts = acts;
         this.attendance = attendance;
-        this.open = open;
-        this.count = count;
-        this.told = told;
         this.minutes = minutes;
         this.moments = moments;
         this.propose = propose;
@@ -91,6 +66,7 @@ class SessionPages {
         this.bodies = bodies;
         this.agreed = agreed;
         this.deadline = deadline;
+        this.commands = commands;
     }
 
     @GetMapping
@@ -140,10 +116,14 @@ class SessionPages {
         return "council/session :: now";
     }
 
+    /** The page posts one field for each seat instead of the API's form. */
     @PostMapping("/attendance")
-    String attendance(
-            @PathVariable String id, @RequestParam MultiValueMap<String, String> params, RedirectAttributes flash) {
-        return act(id, "council.session.attendance.noted", flash, it -> attendance.execute(it, modes(params)));
+    String attendance(@PathVariable String id, @RequestParam MultiValueMap<String, String> params, RedirectAttributes flash) {
+        return commands.execute(commands.definition(RecordAttendance.class), Target.of(Ids.of(id)), context -> {
+            attendance.record(context.session(), modes(params));
+            flash.addFlashAttribute("notice", "council.session.attendance.noted");
+            return "redirect:/sessions/" + context.session().id();
+        });
     }
 
     private static Map<UUID, AttendanceMode> modes(MultiValueMap<String, String> params) {
@@ -154,109 +134,6 @@ class SessionPages {
             }
         });
         return modes;
-    }
-
-    @PostMapping("/items")
-    String add(
-            @PathVariable String id,
-            @RequestParam(required = false) @Nullable String item,
-            @RequestParam(required = false) @Nullable String title,
-            @RequestParam(required = false) @Nullable String text,
-            @RequestParam(required = false) @Nullable String grounds,
-            @RequestParam(defaultValue = "false") boolean onlyInSession,
-            @RequestParam(defaultValue = "false") boolean heard,
-            RedirectAttributes flash) {
-        return act(
-                id,
-                "council.session.added",
-                flash,
-                it -> acts.add(it, new SentPoint(item, title, text, grounds, onlyInSession, heard, null, null, null)));
-    }
-
-    @PostMapping("/items/{number}/open")
-    String open(@PathVariable String id, @PathVariable int number, RedirectAttributes flash) {
-        UUID session = seen(id).id();
-        return told.on("/sessions/" + session, flash, () -> {
-            open.execute(session, number);
-            return opened(seen(id).point(number));
-        });
-    }
-
-    private static String opened(AgendaPoint point) {
-        if (point.heard()) {
-            return "council.session.listens";
-        }
-        return point.status() == AgendaStatus.NO_QUORUM ? "council.session.no-quorum" : "council.session.opened";
-    }
-
-    @PostMapping("/items/{number}/leave-out")
-    String leaveOut(
-            @PathVariable String id,
-            @PathVariable int number,
-            @RequestParam(required = false) @Nullable String grounds,
-            @RequestParam(required = false) @Nullable String then,
-            @RequestParam(required = false) @Nullable String closes,
-            RedirectAttributes flash) {
-        UUID session = seen(id).id();
-        return told.typed("/sessions/" + session, flash, () -> {
-            acts.leaveOut(session, number, SentWords.leavingOut(grounds, then, closes));
-            return "council.session.left-out";
-        });
-    }
-
-    @PostMapping("/items/{number}/count")
-    String count(@PathVariable String id, @PathVariable int number, RedirectAttributes flash) {
-        return act(id, "council.session.counted", flash, it -> count.execute(it, number));
-    }
-
-    @PostMapping("/items/{number}/objections")
-    String object(
-            @PathVariable String id,
-            @PathVariable int number,
-            @RequestParam(required = false) @Nullable String grounds,
-            RedirectAttributes flash) {
-        return act(id, "council.session.objected", flash, it -> acts.object(it, number, SentWords.grounds(grounds)));
-    }
-
-    @PostMapping("/remarks")
-    String remark(
-            @PathVariable String id, @RequestParam(required = false) @Nullable String text, RedirectAttributes flash) {
-        return act(id, "council.session.remarked", flash, it -> acts.remark(it, SentWords.text(text)));
-    }
-
-    @PostMapping("/move")
-    String move(
-            @PathVariable String id,
-            @RequestParam(required = false) @Nullable String date,
-            @RequestParam(required = false) @Nullable String time,
-            @RequestParam(required = false) @Nullable String grounds,
-            RedirectAttributes flash) {
-        Session session = seen(id);
-        return told.typed("/sessions/" + session.id(), flash, () -> {
-            acts.move(session, new SentMove(date, time, grounds, null));
-            return "council.session.moved";
-        });
-    }
-
-    @PostMapping("/cancel")
-    String cancel(
-            @PathVariable String id,
-            @RequestParam(required = false) @Nullable String grounds,
-            RedirectAttributes flash) {
-        return act(id, "council.session.cancelled", flash, it -> acts.cancel(it, SentWords.grounds(grounds)));
-    }
-
-    @PostMapping("/close")
-    String close(@PathVariable String id, RedirectAttributes flash) {
-        return act(id, "council.session.closed", flash, it -> acts.close(it, SentWords.NONE));
-    }
-
-    private String act(String id, String notice, RedirectAttributes flash, Consumer<UUID> act) {
-        UUID session = seen(id).id();
-        return told.on("/sessions/" + session, flash, () -> {
-            act.accept(session);
-            return notice;
-        });
     }
 
     private Session seen(String id) {

@@ -12,6 +12,8 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.command.ApiView;
+import org.hito.command.Commands;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.round.web.RoundView;
@@ -19,8 +21,11 @@ import org.hito.council.rule.Call;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.Apology;
 import org.hito.council.session.Attendants;
+import org.hito.council.session.PointContext;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
+import org.hito.council.session.SessionContext;
+import org.hito.council.session.SessionId;
 import org.hito.council.session.SessionRemark;
 import org.hito.council.session.SessionSeat;
 import org.hito.council.session.SessionStanding;
@@ -40,33 +45,24 @@ class SessionViews {
 
     private final Bodies bodies;
     private final TakeAttendance attendance;
-    private final SessionMay may;
     private final Attendants attendants;
     private final SessionAccess access;
     private final PointViews points;
     private final Initiatives initiatives;
     private final People people;
     private final CommunityCalendar calendar;
+    private final Commands commands;
 
-    SessionViews(
-            Bodies bodies,
-            TakeAttendance attendance,
-            SessionMay may,
-            Attendants attendants,
-            SessionAccess access,
-            PointViews points,
-            Initiatives initiatives,
-            People people,
-            CommunityCalendar calendar) {
+    SessionViews(Bodies bodies, TakeAttendance attendance, Attendants attendants, SessionAccess access, PointViews points, Initiatives initiatives, People people, CommunityCalendar calendar, Commands commands) {
         this.bodies = bodies;
         this.attendance = attendance;
-        this.may = may;
         this.attendants = attendants;
         this.access = access;
         this.points = points;
         this.initiatives = initiatives;
         this.people = people;
         this.calendar = calendar;
+        this.commands = commands;
     }
 
     List<SessionView> of(Collection<Session> sessions) {
@@ -74,6 +70,11 @@ class SessionViews {
     }
 
     SessionView of(Session session) {
+        return of(access.context(session));
+    }
+
+    SessionView of(SessionContext context) {
+        Session session = context.session();
         Body body = bodies.get(session.body());
         List<SessionSeat> seats = attendance.seats(session);
         Map<UUID, PersonView> names = people.all(people(session, seats));
@@ -81,7 +82,7 @@ class SessionViews {
                 .map(AgendaPoint::initiative)
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet()));
-        SessionStanding standing = access.standing(session);
+        SessionStanding standing = context.standing();
         Map<UUID, Apology> apologies = attendants.apologies(session.id()).stream()
                 .collect(Collectors.toMap(Apology::seat, Function.identity()));
         int filled = (int) seats.stream().filter(it -> it.holder() != null).count();
@@ -109,7 +110,7 @@ class SessionViews {
                         .toList(),
                 points.of(session, standing, names, about),
                 session.remarks().stream().map(it -> remark(it, names)).toList(),
-                may.of(session, standing));
+                commands.may(context));
     }
 
     private static Set<UUID> people(Session session, List<SessionSeat> seats) {
@@ -166,5 +167,32 @@ class SessionViews {
 
     private @Nullable OffsetDateTime at(@Nullable Instant moment) {
         return moment == null ? null : calendar.at(moment);
+    }
+
+    @Component
+    record OfSession(SessionViews views) implements ApiView<SessionContext, SessionView> {
+
+        @Override
+        public SessionView view(SessionContext result) {
+            return views.of(result);
+        }
+    }
+
+    @Component
+    record OfPoint(SessionViews views) implements ApiView<PointContext, SessionView> {
+
+        @Override
+        public SessionView view(PointContext result) {
+            return views.of(result.parent());
+        }
+    }
+
+    @Component
+    record OfId(SessionViews views, SessionAccess access) implements ApiView<SessionId, SessionView> {
+
+        @Override
+        public SessionView view(SessionId result) {
+            return views.of(access.visible(result.id()));
+        }
     }
 }

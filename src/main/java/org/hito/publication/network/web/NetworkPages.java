@@ -5,11 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.ToIntFunction;
+import org.hito.command.Commands;
+import org.hito.command.None;
+import org.hito.command.Target;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.BadInput;
-import org.hito.platform.Ids;
 import org.hito.platform.StateMoved;
+import org.hito.publication.network.AddCommunity;
 import org.hito.publication.network.Neighbour;
 import org.hito.publication.network.Neighbours;
 import org.hito.publication.network.ToldByCommunity;
@@ -19,7 +23,6 @@ import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -35,11 +38,13 @@ class NetworkPages {
     private final Neighbours neighbours;
     private final OwnCommunity own;
     private final MessageSource texts;
+    private final Commands commands;
 
-    NetworkPages(Neighbours neighbours, OwnCommunity own, MessageSource texts) {
+    NetworkPages(Neighbours neighbours, OwnCommunity own, MessageSource texts, Commands commands) {
         this.neighbours = neighbours;
         this.own = own;
         this.texts = texts;
+        this.commands = commands;
     }
 
     /** @param from the other community, null for this one */
@@ -56,7 +61,7 @@ class NetworkPages {
         model.addAttribute("lines", lines);
         model.addAttribute("mostFirms", most(told, it -> it.totals().firms()));
         model.addAttribute("mostProjects", most(told, it -> it.totals().projects()));
-        model.addAttribute("names", neighbours.mayName());
+        model.addAttribute("names", commands.permits(AddCommunity.class, None.NONE));
         return "publication/communities";
     }
 
@@ -74,7 +79,8 @@ class NetworkPages {
             HttpServletResponse response,
             RedirectAttributes flash) {
         try {
-            boolean silent = neighbours.name(address).told() == null;
+            Neighbour added = commands.run(AddCommunity.class, Target.of((UUID) null), new AddCommunity.SentCommunity(address));
+            boolean silent = added.told() == null;
             flash.addFlashAttribute("notice", silent ? "publication.network.silent" : "publication.network.named");
             flash.addFlashAttribute("noticeTone", silent ? "warm" : "good");
             return PAGE;
@@ -85,22 +91,5 @@ class NetworkPages {
             model.addAttribute("wrong", texts.getMessage(refused.messageKey(), refused.args(), language));
             return show(model);
         }
-    }
-
-    @PostMapping("/{id}/read")
-    String read(@PathVariable String id, RedirectAttributes flash) {
-        boolean silent =
-                neighbours.readAgain(Ids.of(id, "problem.community-not-found")).trouble() != null;
-        flash.addFlashAttribute(
-                "notice", silent ? "publication.network.silent-still" : "publication.network.read-again");
-        flash.addFlashAttribute("noticeTone", silent ? "warm" : "good");
-        return PAGE;
-    }
-
-    @PostMapping("/{id}/remove")
-    String remove(@PathVariable String id, RedirectAttributes flash) {
-        neighbours.remove(Ids.of(id, "problem.community-not-found"));
-        flash.addFlashAttribute("notice", "publication.network.removed");
-        return PAGE;
     }
 }

@@ -1,21 +1,22 @@
-package org.hito.council.minutes.web;
+package org.hito.council.minutes;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Map;
+import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A signature as it is sent.
+ * A signature.
  *
- * @param password of the signing person, typed anew
- * @param statement what that person declares
- * @param others keys that have no place in it
+ * @param password the signer's password, typed again
+ * @param statement what the signer declares
+ * @param others unknown keys, which are rejected
  */
 public record SentSignature(
         @Schema(format = "password") @Nullable String password,
         @Nullable String statement,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) {
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {
 
     @Override
     public String toString() {

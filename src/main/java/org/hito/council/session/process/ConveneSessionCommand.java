@@ -9,6 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.command.CommandRoute;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.round.AgendaItems.Titled;
@@ -19,6 +22,7 @@ import org.hito.council.session.NamedAgendas.NamedAgenda;
 import org.hito.council.session.NoticePeriod;
 import org.hito.council.session.OwnWords;
 import org.hito.council.session.SessionAccess;
+import org.hito.council.session.SessionId;
 import org.hito.council.session.UsualAgendas;
 import org.hito.council.session.UsualAgendas.UsualAgenda;
 import org.hito.council.session.WaitingMatters;
@@ -29,29 +33,41 @@ import org.hito.identity.PersonView;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.command.SentForm;
-import org.hito.workflow.task.StartForm;
-import org.hito.workflow.task.StartForms;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.http.HttpStatus;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The form with which a chair or a secretary calls a body to a session. */
-@Component
-public class ConveneSessionStart implements StartForm {
+/** Convenes a session from the form that a chair or a secretary has filled in. */
+@CommandRoute(
+        name = "convene-session",
+        summary = "Convene a session of a body",
+        page = "/bodies/{id}/sessions/new",
+        api = "POST /api/sessions",
+        operation = "session_convene",
+        status = HttpStatus.CREATED,
+        customPage = true)
+@CommandForm(title = "council.session.convene", subjectField = "body")
+public class ConveneSessionCommand implements FormCommand<ConveneSessionCommand.Convenable, SessionId>, SubjectLoader<ConveneSessionCommand.Convenable> {
 
-    private static final String FORM = "convene-session";
+    /**
+     * @param bodies the bodies that the user may convene; if the request names one, it is the only one
+     * @param agenda the saved agenda that the form starts with, or null for the body's usual one
+     */
+    public record Convenable(List<Body> bodies, @Nullable UsualAgenda agenda) {}
+
     private static final String MORNING = "09:00";
 
-    private final StartForms forms;
     private final ConveneSession convene;
     private final SessionAccess access;
     private final NoticePeriod noticePeriod;
@@ -66,22 +82,7 @@ public class ConveneSessionStart implements StartForm {
     private final MessageSource texts;
     private final JsonMapper json;
 
-    ConveneSessionStart(
-            StartForms forms,
-            ConveneSession convene,
-            SessionAccess access,
-            NoticePeriod noticePeriod,
-            WaitingMatters matters,
-            UsualAgendas usual,
-            NamedAgendas agendas,
-            LastMinutes lastMinutes,
-            OwnWords words,
-            Bodies bodies,
-            People people,
-            CommunityCalendar calendar,
-            MessageSource texts,
-            JsonMapper json) {
-        this.forms = forms;
+    ConveneSessionCommand(ConveneSession convene, SessionAccess access, NoticePeriod noticePeriod, WaitingMatters matters, UsualAgendas usual, NamedAgendas agendas, LastMinutes lastMinutes, OwnWords words, Bodies bodies, People people, CommunityCalendar calendar, MessageSource texts, JsonMapper json) {
         this.convene = convene;
         this.access = access;
         this.noticePeriod = noticePeriod;
@@ -97,20 +98,33 @@ public class ConveneSessionStart implements StartForm {
         this.json = json;
     }
 
+    /** The id is that of a body, or of one of its saved agendas. */
     @Override
-    public String formId() {
-        return FORM;
+    public Convenable find(Target target) {
+        UUID about = Ids.find(target.text("id")).orElse(null);
+        Optional<NamedAgenda> named = Optional.ofNullable(about).flatMap(agendas::find);
+        UUID wanted = named.map(NamedAgenda::body).orElse(about);
+        return new Convenable(
+                bodies.all().stream()
+                        .filter(it -> wanted == null || it.id().equals(wanted))
+                        .filter(access::convenes)
+                        .toList(),
+                named.map(NamedAgenda::agenda).orElse(null));
     }
 
     @Override
-    public FormPrefill prefill(@Nullable UUID about) {
-        Optional<NamedAgenda> named = Optional.ofNullable(about).flatMap(agendas::find);
-        UUID wanted = named.map(NamedAgenda::body).orElse(about);
-        List<Body> mine = bodies.all().stream().filter(access::convenes).toList();
-        Body body = mine.stream()
-                .filter(it -> wanted == null || it.id().equals(wanted))
-                .findFirst()
-                .orElseThrow(() -> new NotAllowed("problem.not-convening"));
+    public String page(Convenable convenable) {
+        return "/bodies/" + convenable.bodies().get(0).id();
+    }
+
+    @Override
+    public Permission permission(Convenable convenable) {
+        return Permission.granted().unless(convenable.bodies().isEmpty(), () -> new NotAllowed("problem.not-convening"));
+    }
+
+    @Override
+    public FormPrefill prefill(Convenable convenable) {
+        Body body = convenable.bodies().get(0);
         List<Titled> waiting = matters.of(body.id());
         List<PersonView> secretaries = secretaries(body);
         ObjectNode data = json.createObjectNode()
@@ -129,18 +143,17 @@ public class ConveneSessionStart implements StartForm {
             ArrayNode all = data.putArray("items");
             proposed.forEach(all::add);
         }
-        named.map(NamedAgenda::agenda).or(() -> usual.of(body.id())).ifPresent(it -> propose(it, waiting, data));
+        Optional.ofNullable(convenable.agenda()).or(() -> usual.of(body.id())).ifPresent(it -> propose(it, waiting, data));
         return new FormPrefill(
                 data,
                 Map.of(
                         "bodies",
-                        mine.stream()
-                                .filter(it -> wanted == null || it.id().equals(body.id()))
+                        convenable.bodies().stream()
                                 .map(it -> new FormOption(it.id().toString(), it.name()))
                                 .toList(),
                         "items",
                         Stream.concat(
-                                        minutes.stream().map(ConveneSessionStart::first),
+                                        minutes.stream().map(ConveneSessionCommand::first),
                                         matters.options(waiting).stream())
                                 .toList(),
                         "secretaries",
@@ -200,31 +213,15 @@ public class ConveneSessionStart implements StartForm {
         return self.isEmpty() ? all : self;
     }
 
-    /** The form as it is handed out to the acting person. @param about the body, or one of its agendas by name */
-    public TaskForms.Handed handed(@Nullable UUID about) {
-        return forms.handed(FORM, about);
+    @Override
+    public String location(SessionId session) {
+        return "/api/sessions/" + session.id();
     }
 
-    /** The same for a page. */
-    public TaskForms.Handed onPage(UUID about) {
-        return matters.onPage(handed(about), "items");
-    }
-
-    /** What a client sent, which may hold the data of the form and nothing else. */
-    @Transactional
-    public UUID submitted(SentForm sent) {
-        return submitted(forms.data(FORM, sent));
-    }
-
-    /** Holds what was sent against the form of its body and convenes. */
-    @Transactional
-    public UUID submitted(ObjectNode sent) {
-        TaskForms.Handed handed =
-                handed(Ids.find(sent.path("body").asString("")).orElse(null));
-        forgiveIdleGrounds(handed, sent);
-        StartForms.Filled<ConveneSessionForm> filled =
-                forms.accept(handed, sent, null, ConveneSessionForm.class, this::check);
-        ConveneSessionForm form = filled.form();
+    @Override
+    public SessionId execute(Convenable convenable, FormInput input) {
+        dropUnneededUrgency(input.form(), input.raw());
+        ConveneSessionForm form = input.validate(ConveneSessionForm.class, this::check);
         UUID body = UUID.fromString(form.body());
         UUID session = convene.execute(new ConveneSession.Plan(
                 body,
@@ -238,23 +235,23 @@ public class ConveneSessionStart implements StartForm {
                         .map(UUID::fromString)
                         .toList(),
                 Optional.ofNullable(form.others()).orElse(List.of()).stream()
-                        .map(ConveneSessionStart::other)
+                        .map(ConveneSessionCommand::other)
                         .toList(),
                 form.urgency(),
                 Boolean.TRUE.equals(form.anyOther())));
         if (Boolean.TRUE.equals(form.keepAgenda())) {
-            usual.keep(body, agenda(filled, form));
+            usual.keep(body, agenda(input, form));
         }
-        words(form.agendaName()).ifPresent(name -> agendas.keep(body, name, agenda(filled, form)));
-        return session;
+        words(form.agendaName()).ifPresent(name -> agendas.keep(body, name, agenda(input, form)));
+        return new SessionId(session);
     }
 
-    private static UsualAgenda agenda(StartForms.Filled<ConveneSessionForm> filled, ConveneSessionForm form) {
-        return new UsualAgenda(filled.data().withArray("others"), Boolean.TRUE.equals(form.anyOther()));
+    private static UsualAgenda agenda(FormInput input, ConveneSessionForm form) {
+        return new UsualAgenda(input.data().withArray("others"), Boolean.TRUE.equals(form.anyOther()));
     }
 
-    /** Grounds for less notice that is not needed were taken before they had a condition, and say nothing. */
-    private static void forgiveIdleGrounds(TaskForms.Handed handed, ObjectNode sent) {
+    /** Clients may send reasons for short notice even if the notice is long enough. These are ignored. */
+    private static void dropUnneededUrgency(TaskForms.Handed handed, ObjectNode sent) {
         if (handed.schema().field("urgency").filter(it -> it.isHiddenBy(sent)).isPresent()) {
             sent.remove("urgency");
         }

@@ -12,6 +12,11 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.SentForm;
 import org.hito.council.round.CastBallot.Said;
 import org.hito.council.round.Condition;
 import org.hito.council.round.Round;
@@ -22,8 +27,8 @@ import org.hito.council.round.process.VoteOnMilestoneHandler;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.AgendaPoint;
+import org.hito.council.session.PointContext;
 import org.hito.council.session.Session;
-import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionSeat;
 import org.hito.council.session.ShowHands;
 import org.hito.council.session.ShownHand;
@@ -39,14 +44,24 @@ import org.hito.workflow.task.FormSubmission;
 import org.hito.workflow.task.FormTextSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.stereotype.Component;
+import org.springframework.core.annotation.Order;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Takes hands on the page of a session, held against a form of their own. */
-@Component
-public class ShowOfHandsDesk {
+/**
+ * Records a show of hands on the open point. The form has a row for each seat that is present and has not voted.
+ */
+@Order(3)
+@CommandRoute(
+        name = "show-of-hands",
+        summary = "Record a show of hands on the open point",
+        page = "/sessions/{id}/items/{number:int}/hands",
+        api = "POST /api/sessions/{id}/items/{number}/show-of-hands",
+        operation = "session_hands_1",
+        may = "hands",
+        customPage = true)
+public class RecordShowOfHands implements InputCommand<PointContext, SentForm, None> {
 
     private static final String FORM = "show-of-hands";
 
@@ -57,7 +72,6 @@ public class ShowOfHandsDesk {
     private final FormTextSource texts;
     private final FormSubmission submission;
     private final ShowHands hands;
-    private final SessionAccess access;
     private final RoundList rounds;
     private final ChooseAmongHandler chooseAmong;
     private final VoteOnMilestoneHandler votes;
@@ -65,23 +79,11 @@ public class ShowOfHandsDesk {
     private final CommunityCalendar calendar;
     private final JsonMapper json;
 
-    ShowOfHandsDesk(
-            DeployedForms forms,
-            FormTextSource texts,
-            FormSubmission submission,
-            ShowHands hands,
-            SessionAccess access,
-            RoundList rounds,
-            ChooseAmongHandler chooseAmong,
-            VoteOnMilestoneHandler votes,
-            People people,
-            CommunityCalendar calendar,
-            JsonMapper json) {
+    RecordShowOfHands(DeployedForms forms, FormTextSource texts, FormSubmission submission, ShowHands hands, RoundList rounds, ChooseAmongHandler chooseAmong, VoteOnMilestoneHandler votes, People people, CommunityCalendar calendar, JsonMapper json) {
         this.forms = forms;
         this.texts = texts;
         this.submission = submission;
         this.hands = hands;
-        this.access = access;
         this.rounds = rounds;
         this.chooseAmong = chooseAmong;
         this.votes = votes;
@@ -101,25 +103,27 @@ public class ShowOfHandsDesk {
         }
     }
 
-    /** For whoever may write hands down now, and refused to everybody else before anything is typed. */
-    public Handed asked(Session session, AgendaPoint point) {
-        permission(session, point).require();
-        return handed(session, point, free(session, point));
+    @Override
+    public Permission permission(PointContext context) {
+        return hands.permission(context);
     }
 
-    public Permission permission(Session session, AgendaPoint point) {
-        return hands.permission(session, point, access.standing(session));
+    @Override
+    public None execute(PointContext context, SentForm input, InputCheck check) {
+        ObjectNode sent = submission.data(input, FORM);
+        return record(context, form(context), sent);
     }
 
-    /** The same rows as a page showed, so that what was typed beside a name stays beside it whoever has voted since. */
-    public Handed shown(Session session, AgendaPoint point, Set<UUID> rows) {
-        return handed(
-                session,
-                point,
-                session.seats().stream().filter(it -> rows.contains(it.seat())).toList());
+    public Handed form(PointContext context) {
+        return handed(context.point(), free(context.session(), context.point()));
     }
 
-    private Handed handed(Session session, AgendaPoint point, List<SessionSeat> seats) {
+    /** The form with the rows that a page showed, so that answers keep their row even if someone has voted since. */
+    public Handed form(PointContext context, Set<UUID> rows) {
+        return handed(context.point(), context.session().seats().stream().filter(it -> rows.contains(it.seat())).toList());
+    }
+
+    private Handed handed(AgendaPoint point, List<SessionSeat> seats) {
         DeployedForms.DeployedForm form = forms.latest(FORM);
         Choice choice = choice(point);
         FormSchema asked = form.schema().localised(texts.of(form.module(), LocaleContextHolder.getLocale()));
@@ -205,13 +209,14 @@ public class ShowOfHandsDesk {
         return hand.option() == null ? ChooseAmongForm.BLANK : String.valueOf(hand.option());
     }
 
-    public void put(Session session, AgendaPoint point, ObjectNode sent) {
-        put(session, point, asked(session, point), sent);
-    }
-
-    /** @param handed the form as it was filled in */
-    public void put(Session session, AgendaPoint point, Handed handed, ObjectNode sent) {
-        permission(session, point).require();
+    /**
+     * Validates and records the hands. The caller has locked the session and checked the permission.
+     *
+     * @param handed the form that was filled in
+     */
+    public None record(PointContext context, Handed handed, ObjectNode sent) {
+        Session session = context.session();
+        AgendaPoint point = context.point();
         ObjectNode accepted =
                 submission.accept(handed.schema(), sent, handed.initial(), null).data();
         ShowOfHandsForm form = json.treeToValue(accepted, ShowOfHandsForm.class);
@@ -222,14 +227,13 @@ public class ShowOfHandsDesk {
         submission.refuse(handed.schema(), overtaken(handed, form, free));
         Map<UUID, String> shown = shown(handed, form, free);
         submission.refuse(handed.schema(), check(form, shown.values(), choosing));
-        hands.execute(
-                session.id(),
-                point.number(),
+        hands.record(session, point,
                 shown.entrySet().stream()
                         .map(it -> new ShowHands.Hand(
                                 it.getKey(),
                                 choosing ? chosen(it.getValue()) : said(form, Vote.valueOf(it.getValue()))))
                         .toList());
+        return None.NONE;
     }
 
     /** Seats whose hand may be written down. */

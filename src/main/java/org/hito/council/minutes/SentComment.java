@@ -1,0 +1,15 @@
+package org.hito.council.minutes;
+
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.Map;
+import org.hito.command.ExtraKeys;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member's comment on a point of a draft.
+ *
+ * @param others unknown keys, which are rejected
+ */
+public record SentComment(
+        @Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}

@@ -1,0 +1,69 @@
+package org.hito.council.session;
+
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.initiative.InitiativeStatus;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.springframework.stereotype.Component;
+
+/** The subject of commands on one point of a session's agenda. */
+public record PointContext(SessionContext parent, AgendaPoint point) {
+
+    public Session session() {
+        return parent.session();
+    }
+
+    public SessionStanding standing() {
+        return parent.standing();
+    }
+
+    /** The point has not been taken up yet. */
+    Permission waiting() {
+        return Permission.granted().unless(point.status() != AgendaStatus.WAITING, this::wrongStatus);
+    }
+
+    /** The session has begun and is dealing with this point. */
+    Permission open() {
+        return parent.statusIn(SessionStatus.OPEN).unless(!point.open(), this::wrongStatus);
+    }
+
+    /** Voting pauses while the point's initiative is on hold, and stops when the initiative ends. */
+    Permission initiativeActive() {
+        InitiativeStatus status = point.initiative() == null ? null : standing().initiatives().get(point.initiative());
+        return status == null ? Permission.granted() : status.work();
+    }
+
+    StateMoved wrongStatus() {
+        return new StateMoved("problem.point-is." + point.status());
+    }
+
+    static int number(Target target) {
+        return target.number("number", "problem.point-not-found");
+    }
+
+    @Component
+    public static class Loader implements SubjectLoader<PointContext> {
+
+        private final SessionContext.Loader sessions;
+
+        Loader(SessionContext.Loader sessions) {
+            this.sessions = sessions;
+        }
+
+        @Override
+        public PointContext find(Target target) {
+            return sessions.find(target).point(number(target));
+        }
+
+        @Override
+        public PointContext lock(Target target) {
+            return sessions.lock(target).point(number(target));
+        }
+
+        @Override
+        public String page(PointContext context) {
+            return sessions.page(context.parent());
+        }
+    }
+}

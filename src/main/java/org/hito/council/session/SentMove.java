@@ -1,0 +1,20 @@
+package org.hito.council.session;
+
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.Map;
+import org.hito.command.ExtraKeys;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The new date of a session.
+ *
+ * @param time in the community's time zone; omit it to keep the time
+ * @param grounds reasons for shorter notice than the rule requires, if the chair may shorten it
+ * @param others unknown keys, which are rejected
+ */
+public record SentMove(
+        @Nullable String date,
+        @Nullable String time,
+        @Nullable String grounds,
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}

@@ -1,0 +1,62 @@
+package org.hito.council.session;
+
+import java.util.List;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.springframework.stereotype.Component;
+
+/** The subject of commands on a session: the session, and the current user's part in it. */
+public record SessionContext(Session session, SessionStanding standing) {
+
+    public PointContext point(int number) {
+        return new PointContext(this, session.point(number));
+    }
+
+    /** Only the chair and the secretary run a session. */
+    public Permission organiser() {
+        return Permission.granted().unless(!standing.runs(), () -> new NotAllowed("problem.not-running-the-session"));
+    }
+
+    Permission statusIn(SessionStatus... allowed) {
+        return Permission.granted()
+                .unless(
+                        !List.of(allowed).contains(session.status()),
+                        () -> new StateMoved("problem.session-is." + session.status()));
+    }
+
+    Permission notEnded() {
+        return statusIn(SessionStatus.CONVENED, SessionStatus.OPEN);
+    }
+
+    Permission noPointOpen() {
+        return Permission.granted().unless(session.openPoint(), it -> new StateMoved("problem.point-open", it.place()));
+    }
+
+    @Component
+    public static class Loader implements SubjectLoader<SessionContext> {
+
+        private final SessionAccess access;
+
+        Loader(SessionAccess access) {
+            this.access = access;
+        }
+
+        @Override
+        public SessionContext find(Target target) {
+            return access.context(access.visible(SessionId.of(target).id()));
+        }
+
+        @Override
+        public SessionContext lock(Target target) {
+            return access.lockContext(SessionId.of(target).id());
+        }
+
+        @Override
+        public String page(SessionContext context) {
+            return "/sessions/" + context.session().id();
+        }
+    }
+}

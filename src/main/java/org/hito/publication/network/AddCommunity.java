@@ -1,0 +1,44 @@
+package org.hito.publication.network;
+
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.platform.Permission;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+
+/** Adds another community by the address of its server, and reads its data at once. */
+@CommandRoute(
+        name = "add-community",
+        summary = "Add another community by the address of its server",
+        page = "/communities",
+        operation = "network_name",
+        status = HttpStatus.CREATED,
+        customPage = true,
+        transactional = false)
+public class AddCommunity implements InputCommand<None, AddCommunity.SentCommunity, Neighbour> {
+
+    public record SentCommunity(@Nullable String address) {}
+
+    private final Neighbours neighbours;
+
+    AddCommunity(Neighbours neighbours) {
+        this.neighbours = neighbours;
+    }
+
+    @Override
+    public Permission permission(None subject) {
+        return neighbours.permission();
+    }
+
+    @Override
+    public Neighbour execute(None subject, SentCommunity input, InputCheck check) {
+        return neighbours.name(input.address());
+    }
+
+    @Override
+    public String location(Neighbour added) {
+        return "/api/communities";
+    }
+}

@@ -1,0 +1,24 @@
+package org.hito.publication.network;
+
+import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.springframework.stereotype.Component;
+
+/** The subject of commands on another community. It is looked up only after the permission check. */
+public record NeighbourId(UUID id) {
+
+    @Component
+    static class Loader implements SubjectLoader<NeighbourId> {
+
+        @Override
+        public NeighbourId find(Target target) {
+            return new NeighbourId(target.id("problem.community-not-found"));
+        }
+
+        @Override
+        public String page(NeighbourId neighbour) {
+            return "/communities";
+        }
+    }
+}

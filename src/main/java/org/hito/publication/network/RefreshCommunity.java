@@ -1,0 +1,39 @@
+package org.hito.publication.network;
+
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
+import org.hito.platform.Permission;
+
+/** Reads another community's data now, instead of waiting for the daily read. */
+@CommandRoute(
+        name = "refresh-community",
+        summary = "Read another community's data again now",
+        page = "/communities/{id}/read",
+        operation = "network_read",
+        transactional = false)
+public class RefreshCommunity implements ButtonCommand<NeighbourId, Neighbour> {
+
+    private final Neighbours neighbours;
+
+    RefreshCommunity(Neighbours neighbours) {
+        this.neighbours = neighbours;
+    }
+
+    @Override
+    public Permission permission(NeighbourId neighbour) {
+        return neighbours.permission();
+    }
+
+    @Override
+    public Neighbour execute(NeighbourId neighbour) {
+        return neighbours.readAgain(neighbour.id());
+    }
+
+    @Override
+    public Redirect redirect(NeighbourId neighbour, Neighbour read, Redirect standard) {
+        return read.trouble() == null
+                ? standard.notice("publication.network.read-again", "good")
+                : standard.notice("publication.network.silent-still", "warm");
+    }
+}

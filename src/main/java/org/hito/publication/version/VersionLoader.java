@@ -1,0 +1,40 @@
+package org.hito.publication.version;
+
+import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.springframework.stereotype.Component;
+
+/** Loads the version of a public page that a command acts on. */
+@Component
+public class VersionLoader implements SubjectLoader<PageVersion> {
+
+    private final Versions versions;
+    private final VersionTable table;
+
+    VersionLoader(Versions versions, VersionTable table) {
+        this.versions = versions;
+        this.table = table;
+    }
+
+    @Override
+    public PageVersion find(Target target) {
+        return versions.of(initiative(target), target.number("number", VersionTable.NOT_FOUND));
+    }
+
+    /** One lock covers all versions of the initiative. */
+    @Override
+    public PageVersion lock(Target target) {
+        table.lock(versions.readable(initiative(target)).id());
+        return find(target);
+    }
+
+    @Override
+    public String page(PageVersion version) {
+        return "/initiatives/" + version.initiative() + "/publications";
+    }
+
+    private static UUID initiative(Target target) {
+        return target.id("problem.initiative-not-found");
+    }
+}
