@@ -25,6 +25,7 @@ import org.hito.council.session.ConveneSession;
 import org.hito.council.session.CountPoint;
 import org.hito.council.session.NoticePeriod;
 import org.hito.council.session.OpenPoint;
+import org.hito.council.session.SentWords;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionList;
 import org.hito.council.session.SessionMode;
@@ -52,6 +53,7 @@ class DemoSession {
     private static final int MINUTES_CLOSED = 3;
     private static final String SECRETARY = "secretary";
 
+
     private final DemoActs acts;
     private final DemoMinutes minutes;
     private final RoundList rounds;
@@ -63,33 +65,12 @@ class DemoSession {
     private final ConveneSession convene;
     private final SessionList sessions;
     private final TakeAttendance attendance;
-    private final OpenPoint open;
     private final CastBallot cast;
     private final Commands runner;
     private final ShowHands showHands;
-    private final CountPoint count;
-    private final CloseSession close;
     private final CommunityCalendar calendar;
 
-    DemoSession(
-            DemoActs acts,
-            DemoMinutes minutes,
-            RoundList rounds,
-            DemoBodies bodies,
-            Bodies councils,
-            AgendaItems items,
-            DemoInitiatives initiatives,
-            NoticePeriod notice,
-            ConveneSession convene,
-            SessionList sessions,
-            TakeAttendance attendance,
-            OpenPoint open,
-            CastBallot cast,
-            Commands runner,
-            ShowHands showHands,
-            CountPoint count,
-            CloseSession close,
-            CommunityCalendar calendar) {
+    DemoSession(DemoActs acts, DemoMinutes minutes, RoundList rounds, DemoBodies bodies, Bodies councils, AgendaItems items, DemoInitiatives initiatives, NoticePeriod notice, ConveneSession convene, SessionList sessions, TakeAttendance attendance, CastBallot cast, Commands runner, ShowHands showHands, CommunityCalendar calendar) {
         this.acts = acts;
         this.minutes = minutes;
         this.rounds = rounds;
@@ -101,12 +82,9 @@ class DemoSession {
         this.convene = convene;
         this.sessions = sessions;
         this.attendance = attendance;
-        this.open = open;
         this.cast = cast;
         this.runner = runner;
         this.showHands = showHands;
-        this.count = count;
-        this.close = close;
         this.calendar = calendar;
     }
 
@@ -180,7 +158,7 @@ class DemoSession {
             treat(session, point, told.points().get(point.number() - 1), seats, now);
             now = now.plus(A_POINT);
         }
-        acts.run(SECRETARY, now, () -> close.execute(session.id()));
+        acts.run(SECRETARY, now, () -> runner.run(CloseSession.class, Target.of(session.id()), SentWords.NONE));
         return now;
     }
 
@@ -208,7 +186,7 @@ class DemoSession {
         point.attendance().forEach((member, mode) -> moves.put(seat(seats, member), mode));
         acts.run(SECRETARY, begin.plus(A_MOMENT), () -> attendance.execute(id, moves));
         Instant now = begin.plus(A_MOMENT.multipliedBy(3));
-        acts.run(SECRETARY, now, () -> open.execute(id, at.number()));
+        acts.run(SECRETARY, now, () -> runner.run(OpenPoint.class, Target.of(id).with("number", at.number()), SentWords.NONE));
         if (point.hands() == null) {
             return;
         }
@@ -226,7 +204,7 @@ class DemoSession {
                 .toList();
         now = now.plus(A_MOMENT.multipliedBy(8));
         acts.run(SECRETARY, now, () -> showHands.execute(id, at.number(), hands));
-        acts.run(SECRETARY, now.plus(A_MOMENT), () -> count.execute(id, at.number()));
+        acts.run(SECRETARY, now.plus(A_MOMENT), () -> runner.run(CountPoint.class, Target.of(id).with("number", at.number())));
     }
 
     private UUID seat(List<SessionSeat> seats, String member) {
