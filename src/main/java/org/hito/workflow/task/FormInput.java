@@ -52,7 +52,13 @@ public final class FormInput {
 
     /** @param rules finds further errors; it sees only the answers that are valid by themselves */
     public <F> F validate(Class<F> type, Function<Answers, List<FieldError>> rules) {
-        FormSubmission.Accepted valid = submission.accept(form.schema(), sent, form.initial(), initiative, rules);
+        return validate(form, sent, type, rules);
+    }
+
+    /** For a form whose options depend on the answers: validates against a variant that the command has derived from them. */
+    public <F> F validate(
+            TaskForms.Handed variant, ObjectNode answers, Class<F> type, Function<Answers, List<FieldError>> rules) {
+        FormSubmission.Accepted valid = submission.accept(variant.schema(), answers, variant.initial(), initiative, rules);
         accepted = valid;
         precondition.get().require();
         return submission.read(valid.data(), type);
