@@ -3,12 +3,15 @@ package org.hito.demo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.UUID;
-import org.hito.organisation.register.KeepActors;
+import org.hito.command.Commands;
+import org.hito.command.Target;
+import org.hito.organisation.register.ChangeOrganisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.sheet.ActorImport;
-import org.hito.organisation.sheet.ActorImports;
 import org.hito.organisation.sheet.ColumnsTold;
+import org.hito.organisation.sheet.ConfirmImport;
 import org.hito.organisation.sheet.ReadActorFile;
+import org.hito.workflow.task.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.stereotype.Component;
@@ -22,17 +25,18 @@ class DemoActors {
 
     private final DemoActs acts;
     private final ReadActorFile reading;
-    private final ActorImports imports;
     private final Organisations organisations;
-    private final KeepActors keep;
+    private final ChangeOrganisation change;
+    private final FormCommands commands;
+    private final Commands runner;
 
-    DemoActors(
-            DemoActs acts, ReadActorFile reading, ActorImports imports, Organisations organisations, KeepActors keep) {
+    DemoActors(DemoActs acts, ReadActorFile reading, Organisations organisations, ChangeOrganisation change, FormCommands commands, Commands runner) {
         this.acts = acts;
         this.reading = reading;
-        this.imports = imports;
         this.organisations = organisations;
-        this.keep = keep;
+        this.change = change;
+        this.commands = commands;
+        this.runner = runner;
     }
 
     /** In the name of whoever acts. */
@@ -41,7 +45,7 @@ class DemoActors {
         if (read.bad() > 0) {
             throw new IllegalStateException(read.bad() + " lines of the demonstration's actors are wrong");
         }
-        imports.confirm(read.id(), false);
+        runner.run(ConfirmImport.class, Target.of(read.id()), new ConfirmImport.SentConfirmation(false));
     }
 
     /** Phase I does not ask of its firms whether they are constituted; whoever keeps the register finds out. */
@@ -49,7 +53,7 @@ class DemoActors {
         acts.run(by, () -> organisations.firms().stream()
                 .map(it -> organisations.get(UUID.fromString(it.value())))
                 .filter(it -> it.constituted() == null)
-                .forEach(it -> keep.change(it.id(), keep.known(it).put("constituted", true))));
+                .forEach(it -> commands.submit(ChangeOrganisation.class, it.id(), change.formData(it).put("constituted", true))));
     }
 
     private static byte[] content() {

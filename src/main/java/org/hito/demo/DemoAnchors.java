@@ -3,6 +3,7 @@ package org.hito.demo;
 import java.util.UUID;
 import org.hito.firms.anchor.NameAnchor;
 import org.hito.form.FormOption;
+import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.TaskForms;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
@@ -17,17 +18,17 @@ class DemoAnchors {
     private static final String PULLS = "pulls";
     private static final String FIRM = "firm";
 
-    private final NameAnchor name;
+    private final FormCommands commands;
 
-    DemoAnchors(NameAnchor name) {
-        this.name = name;
+    DemoAnchors(FormCommands commands) {
+        this.commands = commands;
     }
 
     void name(UUID initiative, ObjectNode data) {
-        TaskForms.Handed handed = name.handed(initiative);
+        TaskForms.Handed handed = commands.form(NameAnchor.class, initiative);
         meant(handed, ANCHOR, data, ANCHOR);
         data.path(PULLS).forEach(it -> meant(handed, PULLS + "." + FIRM, (ObjectNode) it, FIRM));
-        name.submitted(initiative, data);
+        commands.submit(NameAnchor.class, initiative, data);
     }
 
     private static void meant(TaskForms.Handed handed, String field, ObjectNode row, String key) {

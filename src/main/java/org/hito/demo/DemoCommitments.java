@@ -4,6 +4,7 @@ import java.util.UUID;
 import org.hito.firms.commitment.CheckCommitments;
 import org.hito.firms.commitment.Commitments;
 import org.hito.firms.commitment.FollowedCommitment;
+import org.hito.workflow.task.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
@@ -14,11 +15,11 @@ import tools.jackson.databind.node.ObjectNode;
 class DemoCommitments {
 
     private final Commitments commitments;
-    private final CheckCommitments check;
+    private final FormCommands commands;
 
-    DemoCommitments(Commitments commitments, CheckCommitments check) {
+    DemoCommitments(Commitments commitments, FormCommands commands) {
         this.commitments = commitments;
-        this.check = check;
+        this.commands = commands;
     }
 
     /** @param told what became of it, as the form asks */
@@ -30,6 +31,6 @@ class DemoCommitments {
                 .orElseThrow(() -> new IllegalStateException(by + " has committed to nothing"));
         ObjectNode data = told.objectNode();
         data.putArray("commitments").add(told);
-        check.submitted(commitment, data);
+        commands.submit(CheckCommitments.class, commitment, data);
     }
 }

@@ -1,20 +1,23 @@
 package org.hito.demo;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.demo.Story.StockAct;
 import org.hito.firms.deal.AgreeContact;
 import org.hito.firms.deal.RecordDeal;
 import org.hito.firms.encounter.ConveneEncounter;
-import org.hito.firms.encounter.DoorList;
-import org.hito.firms.encounter.DoorList.Mark;
 import org.hito.firms.encounter.Encounters;
+import org.hito.firms.encounter.MarkGuests;
+import org.hito.firms.encounter.SentMarks;
+import org.hito.firms.encounter.SentMarks.SentMark;
 import org.hito.form.FormOption;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.workflow.task.CompleteTask;
+import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.MyTasks.TaskView;
@@ -29,37 +32,25 @@ import tools.jackson.databind.node.ObjectNode;
 class DemoEncounters {
 
     private final Encounters encounters;
-    private final ConveneEncounter convene;
-    private final DoorList door;
-    private final AgreeContact agree;
-    private final RecordDeal sell;
     private final MyTasks tasks;
     private final HandleTask handle;
     private final CompleteTask complete;
+    private final FormCommands commands;
+    private final Commands runner;
 
-    DemoEncounters(
-            Encounters encounters,
-            ConveneEncounter convene,
-            DoorList door,
-            AgreeContact agree,
-            RecordDeal sell,
-            MyTasks tasks,
-            HandleTask handle,
-            CompleteTask complete) {
+    DemoEncounters(Encounters encounters, MyTasks tasks, HandleTask handle, CompleteTask complete, FormCommands commands, Commands runner) {
         this.encounters = encounters;
-        this.convene = convene;
-        this.door = door;
-        this.agree = agree;
-        this.sell = sell;
         this.tasks = tasks;
         this.handle = handle;
         this.complete = complete;
+        this.commands = commands;
+        this.runner = runner;
     }
 
     void act(StockAct it, UUID initiative) {
         ObjectNode data = it.data();
         switch (it.what()) {
-            case "encounter" -> convene.submitted(initiative, data);
+            case "encounter" -> commands.submit(ConveneEncounter.class, initiative, data);
             case "invitation" -> task(initiative, "answer-invitation", String.valueOf(it.firm()), data);
             case "meetings" -> task(initiative, "plan-meetings", String.valueOf(it.of()), data);
             case "conclusion" -> task(initiative, "conclude-encounter", String.valueOf(it.of()), data);
@@ -71,12 +62,11 @@ class DemoEncounters {
     /** What became of those who met there. */
     private void at(UUID encounter, StockAct it) {
         switch (it.what()) {
-            case "door" -> door.mark(encounter, marks(encounter, it.data()));
-            case "agreed" -> agree.submitted(encounter, chosen(agree.handed(encounter), "firm", it));
+            case "door" -> runner.run(MarkGuests.class, Target.of(encounter), new SentMarks(marks(encounter, it.data()), null));
+            case "agreed" -> commands.submit(AgreeContact.class, encounter, chosen(commands.form(AgreeContact.class, encounter), "firm", it));
             default ->
-                sell.submitted(
-                        encounter,
-                        chosen(sell.handed(encounter), "seller", it)
+                commands.submit(RecordDeal.class, encounter,
+                        chosen(commands.form(RecordDeal.class, encounter), "seller", it)
                                 .put("day", it.day().toString()));
         }
     }
@@ -104,13 +94,13 @@ class DemoEncounters {
     }
 
     /** Those who came, some of them without an invitation. */
-    private List<Mark> marks(UUID encounter, ObjectNode data) {
-        Handed handed = sell.handed(encounter);
-        List<Mark> marks = new ArrayList<>();
+    private List<SentMark> marks(UUID encounter, ObjectNode data) {
+        Handed handed = commands.form(RecordDeal.class, encounter);
+        List<SentMark> marks = new ArrayList<>();
         data.path("came")
                 .forEach(it -> marks.add(
-                        new Mark(UUID.fromString(option(handed, "seller", it.asString())), null, true, Duration.ZERO)));
-        data.path("unannounced").forEach(it -> marks.add(new Mark(null, it.asString(), true, Duration.ZERO)));
+                        new SentMark(option(handed, "seller", it.asString()), null, true, null)));
+        data.path("unannounced").forEach(it -> marks.add(new SentMark(null, it.asString(), true, null)));
         return marks;
     }
 

@@ -25,14 +25,10 @@ class DemoNeeds {
     private static final String HELPED = "helped";
 
     private final Needs needs;
-    private final AnswerNeed answer;
-    private final RecordOutcome outcome;
     private final FormCommands commands;
 
-    DemoNeeds(Needs needs, AnswerNeed answer, RecordOutcome outcome, FormCommands commands) {
+    DemoNeeds(Needs needs, FormCommands commands) {
         this.needs = needs;
-        this.answer = answer;
-        this.outcome = outcome;
         this.commands = commands;
     }
 
@@ -42,13 +38,13 @@ class DemoNeeds {
         if (data.has(SERVICE)) {
             String name = data.path(SERVICE).asString();
             data.put("askOn", day.plusMonths(MONTHS).toString());
-            data.put(SERVICE, chosen(answer.handed(need), SERVICE, name::equals));
+            data.put(SERVICE, chosen(commands.form(AnswerNeed.class, need), SERVICE, name::equals));
         }
-        answer.submitted(need, data);
+        commands.submit(AnswerNeed.class, need, data);
     }
 
     void outcome(UUID initiative, String beginning, ObjectNode data) {
-        outcome.submitted(need(initiative, beginning), data);
+        commands.submit(RecordOutcome.class, need(initiative, beginning), data);
     }
 
     /** @param data answers to the form, what helped by its name */

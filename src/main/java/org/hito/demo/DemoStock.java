@@ -43,10 +43,7 @@ class DemoStock {
     private static final String ORIGIN = "192.0.2.10";
 
     private final DemoActs acts;
-    private final RegisterService register;
-    private final DeliverService deliver;
     private final ChargeList charges;
-    private final RecordPayment pay;
     private final Contributions contributions;
     private final Organisations organisations;
     private final DemoNeeds needs;
@@ -62,12 +59,9 @@ class DemoStock {
     private final Map<String, String> registered = new HashMap<>();
     private final FormCommands commands;
 
-    DemoStock(DemoActs acts, RegisterService register, DeliverService deliver, ChargeList charges, RecordPayment pay, Contributions contributions, Organisations organisations, DemoNeeds needs, PeopleRegister people, DemoEncounters encounters, DemoNetworks networks, DemoAnchors anchors, DemoCommitments commitments, DemoInitiatives initiatives, RefusalLog refusals, Services services, PlatformTransactionManager transactions, FormCommands commands) {
+    DemoStock(DemoActs acts, ChargeList charges, Contributions contributions, Organisations organisations, DemoNeeds needs, PeopleRegister people, DemoEncounters encounters, DemoNetworks networks, DemoAnchors anchors, DemoCommitments commitments, DemoInitiatives initiatives, RefusalLog refusals, Services services, PlatformTransactionManager transactions, FormCommands commands) {
         this.acts = acts;
-        this.register = register;
-        this.deliver = deliver;
         this.charges = charges;
-        this.pay = pay;
         this.contributions = contributions;
         this.organisations = organisations;
         this.needs = needs;
@@ -104,8 +98,8 @@ class DemoStock {
                 commands.submit(RecordContribution.class, initiative, data.put("initiative", initiative.toString()).put("project", "INITIATIVE"));
             case "receipt" -> commands.submit(RecordReceipt.class, given(initiative, it), dated(it));
             case "spending" -> commands.submit(SpendContribution.class, given(initiative, it), dated(it));
-            case "service" -> register.submitted(data.put("initiative", initiative.toString()));
-            case "delivery" -> deliver.submitted(delivery(initiative, it));
+            case "service" -> commands.submit(RegisterService.class, initiative, data.put("initiative", initiative.toString()));
+            case "delivery" -> commands.submit(DeliverService.class, initiative, delivery(initiative, it));
             case "payment" -> paid(initiative, it);
             case REFUSED -> refused(initiative, it);
             case "answer" -> needs.answer(initiative, String.valueOf(it.of()), data, it.day());
@@ -124,7 +118,7 @@ class DemoStock {
     /** Whoever asks is told no, and the refusal is on record as for everybody. */
     private void refused(UUID initiative, StockAct it) {
         try {
-            attempt.executeWithoutResult(status -> deliver.submitted(delivery(initiative, it)));
+            attempt.executeWithoutResult(status -> commands.submit(DeliverService.class, initiative, delivery(initiative, it)));
         } catch (ServiceAlreadyGiven refusal) {
             refusals.refused(refusal.type(), "POST", "/api/service-deliveries", refusal.detail(), List.of(), ORIGIN);
             return;
@@ -163,8 +157,8 @@ class DemoStock {
     /** With the receipt, which is uploaded first. */
     private void paid(UUID initiative, StockAct it) {
         UUID charge = owed(initiative, it);
-        pay.submitted(charge, (ObjectNode)
-                acts.withEvidence(dated(it), initiative, pay.offered(charge).reference()));
+        commands.submit(RecordPayment.class, charge, (ObjectNode)
+                acts.withEvidence(dated(it), initiative, commands.form(RecordPayment.class, charge).reference()));
     }
 
     private static ObjectNode dated(StockAct it) {

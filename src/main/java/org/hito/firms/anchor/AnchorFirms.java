@@ -2,31 +2,30 @@ package org.hito.firms.anchor;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
-import org.hito.initiative.TeamAccess;
 import org.hito.platform.NotFound;
 import org.hito.platform.past.Past;
 import org.springframework.stereotype.Component;
 
 /** Anchor firms as they are read: what firms buy from each other is for the team of the initiative and for the auditor. */
 @Component
-public class AnchorFirms {
+public class AnchorFirms implements SubjectLoader<AnchorFirm> {
 
     static final String UNKNOWN = "problem.anchor-not-found";
 
     private final AnchorTable table;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
-    private final TeamAccess team;
     private final Past past;
 
-    AnchorFirms(AnchorTable table, Initiatives initiatives, InitiativeAccess access, TeamAccess team, Past past) {
+    AnchorFirms(AnchorTable table, Initiatives initiatives, InitiativeAccess access, Past past) {
         this.table = table;
         this.initiatives = initiatives;
         this.access = access;
-        this.team = team;
         this.past = past;
     }
 
@@ -61,14 +60,24 @@ public class AnchorFirms {
         return versions;
     }
 
-    /** Whether the acting person records them there. */
-    public boolean records(UUID initiative) {
-        return team.permission(initiative).isGranted();
-    }
-
     /** Whether the acting person reads them there. */
     public boolean sees(UUID initiative) {
         Sight sight = access.sight(initiatives.get(initiative));
         return sight == Sight.TEAM || sight == Sight.AUDIT;
+    }
+
+    @Override
+    public AnchorFirm find(Target target) {
+        return versions(target.id(UNKNOWN)).get(0);
+    }
+
+    @Override
+    public String page(AnchorFirm anchor) {
+        return "/anchors/" + anchor.id();
+    }
+
+    @Override
+    public String title(AnchorFirm anchor) {
+        return anchor.firm().name();
     }
 }

@@ -8,26 +8,36 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
 import org.hito.firms.commitment.FollowedCommitment.Result;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.Commitment;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Says what became of commitments: the task asks about all of a day, and the team tells or corrects one at any time. */
-@Component
-public class CheckCommitments extends StartForms.About<FollowedCommitment> {
-
-    private static final String FORM = "check-commitments";
+/**
+ * Records or corrects the result of one commitment. The process task uses the same form for all commitments that are
+ * due on one day.
+ */
+@CommandRoute(
+        name = "check-commitments",
+        summary = "Record or correct the result of a commitment",
+        page = "/commitments/{id}/result",
+        operation = "commitment_tell",
+        notice = "commitment.told")
+@CommandForm(title = "commitment.tell", branching = true)
+public class CheckCommitments implements FormCommand<FollowedCommitment, None> {
 
     private final Commitments commitments;
     private final CommitmentTable table;
@@ -38,17 +48,7 @@ public class CheckCommitments extends StartForms.About<FollowedCommitment> {
     private final JsonMapper json;
     private final Clock clock;
 
-    CheckCommitments(
-            StartForms forms,
-            Commitments commitments,
-            CommitmentTable table,
-            CommitmentChecks checks,
-            TeamAccess team,
-            Trail trail,
-            CurrentActor currentActor,
-            JsonMapper json,
-            Clock clock) {
-        super(forms);
+    CheckCommitments(Commitments commitments, CommitmentTable table, CommitmentChecks checks, TeamAccess team, Trail trail, CurrentActor currentActor, JsonMapper json, Clock clock) {
         this.commitments = commitments;
         this.table = table;
         this.checks = checks;
@@ -60,22 +60,26 @@ public class CheckCommitments extends StartForms.About<FollowedCommitment> {
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public Permission permission(FollowedCommitment commitment) {
+        return team.permission(commitment.initiative());
     }
 
-    /** @param commitment of which one wants to say what became of it */
     @Override
-    public FormPrefill prefill(@Nullable UUID commitment) {
-        if (commitment == null) {
-            throw new NotFound(Commitments.UNKNOWN);
-        }
-        FollowedCommitment it = commitments.get(commitment);
-        team.mustRecord(it.initiative());
-        return rows(List.of(it));
+    public FormPrefill prefill(FollowedCommitment commitment) {
+        return rows(List.of(commitment));
     }
 
-    /** What the task begins with. */
+    @Override
+    public None execute(FollowedCommitment commitment, FormInput input) {
+        CheckCommitmentsForm.Row row = input.validate(CheckCommitmentsForm.class).commitments().get(0);
+        if (!unchanged(commitment.result(), row)) {
+            keep(commitment, row);
+        }
+        checks.told(commitment.initiative());
+        return None.NONE;
+    }
+
+    /** The initial data of the process task. */
     public FormPrefill asked(UUID ask) {
         return rows(commitments.asked(ask));
     }
@@ -111,22 +115,7 @@ public class CheckCommitments extends StartForms.About<FollowedCommitment> {
         }
     }
 
-    @Override
-    @Transactional
-    public FollowedCommitment submitted(UUID id, ObjectNode sent) {
-        CheckCommitmentsForm form =
-                forms.accept(handed(id), sent, null, CheckCommitmentsForm.class).form();
-        FollowedCommitment it = commitments.get(id);
-        CheckCommitmentsForm.Row told = form.commitments().get(0);
-        // saved as it was, nothing was corrected
-        if (!says(it.result(), told)) {
-            keep(it, told);
-        }
-        checks.told(it.initiative());
-        return commitments.get(id);
-    }
-
-    private static boolean says(@Nullable Result it, CheckCommitmentsForm.Row told) {
+    private static boolean unchanged(@Nullable Result it, CheckCommitmentsForm.Row told) {
         return it != null
                 && it.kept() == told.kept()
                 && same(it.hours(), told.hours())
@@ -177,7 +166,7 @@ public class CheckCommitments extends StartForms.About<FollowedCommitment> {
                         : corrected(entry, before, told));
     }
 
-    /** With both sides of all that was said: whoever reads the entry sees what it takes back. */
+    /** Logs the old and the new value of each field. */
     private static TrailEntry corrected(TrailEntry entry, Result before, CheckCommitmentsForm.Row told) {
         TrailEntry corrected = entry.with("was", before.kept().standing.name())
                 .with("became", told.kept().standing.name());

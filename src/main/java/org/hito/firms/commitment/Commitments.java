@@ -3,6 +3,8 @@ package org.hito.firms.commitment;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.firms.commitment.FollowedCommitment.Result;
 import org.hito.firms.need.Need;
 import org.hito.initiative.InitiativeAccess;
@@ -18,7 +20,7 @@ import org.springframework.stereotype.Component;
 
 /** Commitments with what became of them: whoever sees the register of the initiative, which names them, reads it. */
 @Component
-public class Commitments {
+public class Commitments implements SubjectLoader<FollowedCommitment> {
 
     static final String UNKNOWN = "problem.commitment-not-found";
 
@@ -82,11 +84,6 @@ public class Commitments {
                 table.asked(ask).stream().map(it -> made.find(it).orElseThrow()).toList());
     }
 
-    /** Whether the acting person says there what became of them. */
-    public boolean records(UUID initiative) {
-        return team.permission(initiative).isGranted();
-    }
-
     private List<FollowedCommitment> followed(List<Made> found) {
         Map<UUID, Result> results = table.results(found.stream().map(Made::id).toList());
         return found.stream()
@@ -108,5 +105,20 @@ public class Commitments {
         return until != null && until.isBefore(calendar.today())
                 ? CommitmentStanding.TO_TELL
                 : CommitmentStanding.RUNNING;
+    }
+
+    @Override
+    public FollowedCommitment find(Target target) {
+        return get(target.id(UNKNOWN));
+    }
+
+    @Override
+    public String page(FollowedCommitment commitment) {
+        return "/initiatives/" + commitment.initiative() + "/commitments";
+    }
+
+    @Override
+    public String title(FollowedCommitment commitment) {
+        return commitment.by().name();
     }
 }

@@ -3,20 +3,26 @@ package org.hito.firms.deal;
 import java.time.Clock;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
 import org.hito.firms.encounter.Encounter;
-import org.hito.firms.encounter.EncounterAct;
-import org.hito.firms.encounter.Encounters;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Permission;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.databind.node.ObjectNode;
+import org.springframework.http.HttpStatus;
 
-/** The team records who agreed to go on with whom, and on what. */
-@Component
-public class AgreeContact extends EncounterAct<AgreedContact> {
+/** Records that a firm agreed at an encounter to follow up with another party. */
+@CommandRoute(
+        name = "agree-contact",
+        summary = "Record a contact that was agreed at an encounter",
+        page = "/encounters/{id}/contacts",
+        operation = "encounter_agree",
+        status = HttpStatus.CREATED,
+        notice = "encounter.agree.done")
+@CommandForm(title = "encounter.agree")
+public class AgreeContact implements FormCommand<Encounter, AgreedContact> {
 
     private final EncounterFirms firms;
     private final DealTable table;
@@ -25,14 +31,11 @@ public class AgreeContact extends EncounterAct<AgreedContact> {
     private final Clock clock;
 
     AgreeContact(
-            StartForms forms,
-            Encounters encounters,
             EncounterFirms firms,
             DealTable table,
             DealTrail trail,
             CurrentActor currentActor,
             Clock clock) {
-        super(forms, "agree-contact", encounters);
         this.firms = firms;
         this.table = table;
         this.trail = trail;
@@ -41,7 +44,7 @@ public class AgreeContact extends EncounterAct<AgreedContact> {
     }
 
     @Override
-    protected FormPrefill begin(Encounter it) {
+    public FormPrefill prefill(Encounter it) {
         return new FormPrefill(null, Map.of("firms", firms.options(it)));
     }
 
@@ -51,19 +54,16 @@ public class AgreeContact extends EncounterAct<AgreedContact> {
     }
 
     @Override
-    @Transactional
-    public AgreedContact submitted(UUID id, ObjectNode sent) {
-        StartForms.Filled<AgreeContactForm> filled = forms.accept(handed(id), sent, null, AgreeContactForm.class);
-        AgreeContactForm form = filled.form();
-        Encounter encounter = encounters.get(id);
-        forms.refuse(filled, firms.withItself(encounter, form.firm(), "other", form.other()));
+    public AgreedContact execute(Encounter encounter, FormInput input) {
+        AgreeContactForm form = input.validate(AgreeContactForm.class);
+        input.reject(firms.withItself(encounter, form.firm(), "other", form.other()));
         AgreedContact made = new AgreedContact(
                 UUID.randomUUID(),
                 firms.firm(form.firm()),
                 firms.party(encounter, form.other()),
                 form.agreed().strip(),
                 clock.instant());
-        table.add(id, made, currentActor.person());
+        table.add(encounter.id(), made, currentActor.person());
         trail.agreed(encounter, made);
         return made;
     }

@@ -6,30 +6,35 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
 import org.hito.firms.encounter.Encounter;
 import org.hito.firms.encounter.EncounterChange.About;
 import org.hito.firms.encounter.EncounterChanges;
 import org.hito.firms.encounter.Encounters;
 import org.hito.form.FieldError;
+import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A contact that was agreed otherwise, or not at all. */
-@Component
+/** Corrects or removes a contact that was agreed at an encounter. */
+@CommandRoute(
+        name = "correct-contact",
+        summary = "Correct or remove an agreed contact",
+        page = "/agreed-contacts/{id}/correction",
+        operation = "encounterChange_correctContact",
+        notice = "encounter.correct-contact.done")
+@CommandForm(title = "encounter.correct-contact", branching = true)
 public class CorrectContact extends CorrectResult<AgreedContact, CorrectContactForm> {
     private final JsonMapper json;
 
     CorrectContact(
-            StartForms forms,
             Encounters encounters,
             EncounterChanges changes,
             EncounterFirms firms,
             DealTable table,
             JsonMapper json) {
-        super(forms, "correct-contact", About.CONTACT, CorrectContactForm.class, encounters, changes, firms, table);
+        super(About.CONTACT, CorrectContactForm.class, encounters, changes, firms, table);
         this.json = json;
     }
 

@@ -6,34 +6,39 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
 import org.hito.firms.encounter.Encounter;
 import org.hito.firms.encounter.EncounterChange.About;
 import org.hito.firms.encounter.EncounterChanges;
 import org.hito.firms.encounter.Encounters;
 import org.hito.form.FieldError;
 import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A deal with a wrong amount, or one that never was. What a firm told by itself never says to whom it sold what. */
-@Component
+/** Corrects or removes a sale. A sale that the firm reported itself has no buyer and no description. */
+@CommandRoute(
+        name = "correct-deal",
+        summary = "Correct or remove a sale",
+        page = "/deals/{id}/correction",
+        operation = "encounterChange_correctDeal",
+        notice = "encounter.correct-deal.done")
+@CommandForm(title = "encounter.correct-deal", branching = true)
 public class CorrectDeal extends CorrectResult<Deal, CorrectDealForm> {
     private static final Map<String, String> BY_FIRM = Map.of("buyer", "=true", "what", "=true");
 
     private final JsonMapper json;
 
     CorrectDeal(
-            StartForms forms,
             Encounters encounters,
             EncounterChanges changes,
             EncounterFirms firms,
             DealTable table,
             JsonMapper json) {
-        super(forms, "correct-deal", About.DEAL, CorrectDealForm.class, encounters, changes, firms, table);
+        super(About.DEAL, CorrectDealForm.class, encounters, changes, firms, table);
         this.json = json;
     }
 

@@ -3,10 +3,10 @@ package org.hito.firms.deal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.firms.encounter.Encounter;
-import org.hito.firms.encounter.EncounterAct;
 import org.hito.firms.encounter.EncounterChange;
 import org.hito.firms.encounter.EncounterChange.About;
 import org.hito.firms.encounter.EncounterChanges;
@@ -14,19 +14,19 @@ import org.hito.firms.encounter.Encounters;
 import org.hito.form.FieldError;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
 import org.jspecify.annotations.Nullable;
-import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Puts right what was recorded wrongly of an encounter, or takes it away; how it stood is kept with the reason.
+ * Corrects or removes a result of an encounter, and stores its previous values with the reasons.
  *
- * @param <T> what was recorded
+ * @param <T> the type of result
  * @param <F> its form
  */
-public abstract class CorrectResult<T, F extends CorrectResult.Correction> extends EncounterAct<EncounterChange> {
+public abstract class CorrectResult<T, F extends CorrectResult.Correction>
+        implements FormCommand<CorrectResult.Recorded<T>, EncounterChange>, SubjectLoader<CorrectResult.Recorded<T>> {
     /** What is done with it, and why. */
     interface Correction {
         Action action();
@@ -39,22 +39,25 @@ public abstract class CorrectResult<T, F extends CorrectResult.Correction> exten
         REMOVE
     }
 
+    /** A result and the encounter that it belongs to. */
+    public record Recorded<T>(Encounter encounter, UUID id, T result) {}
+
     private final About about;
     private final Class<F> type;
+    private final Encounters encounters;
     private final EncounterChanges changes;
     final EncounterFirms firms;
     final DealTable table;
 
     CorrectResult(
-            StartForms forms,
-            String form,
+            
             About about,
             Class<F> type,
             Encounters encounters,
             EncounterChanges changes,
             EncounterFirms firms,
             DealTable table) {
-        super(forms, form, encounters);
+        this.encounters = encounters;
         this.about = about;
         this.type = type;
         this.changes = changes;
@@ -63,35 +66,43 @@ public abstract class CorrectResult<T, F extends CorrectResult.Correction> exten
     }
 
     @Override
-    public Encounter encounter(@Nullable UUID id) {
-        return super.encounter(id == null ? null : encounterOf(id));
+    public Recorded<T> find(Target target) {
+        UUID id = target.id("problem.encounter-not-found");
+        UUID encounterId = encounterOf(id);
+        if (encounterId == null) {
+            throw Encounters.unknown();
+        }
+        Encounter encounter = encounters.get(encounterId);
+        return new Recorded<>(encounter, id, find(encounter, id));
     }
 
     @Override
-    public FormPrefill prefill(@Nullable UUID id) {
-        Encounter it = encounter(id);
-        FormPrefill answered = as(find(it, Objects.requireNonNull(id)));
-        return new FormPrefill(answered.data(), begin(it).options(), answered.hidden());
+    public String page(Recorded<T> recorded) {
+        return encounters.page(recorded.encounter());
     }
 
     @Override
-    protected FormPrefill begin(Encounter it) {
-        return new FormPrefill(null, Map.of("firms", firms.options(it)));
+    public String title(Recorded<T> recorded) {
+        return recorded.encounter().name();
     }
 
     @Override
-    public Permission permission(Encounter it) {
-        return firms.permission(it);
+    public Permission permission(Recorded<T> recorded) {
+        return firms.permission(recorded.encounter());
     }
 
     @Override
-    @Transactional
-    public EncounterChange submitted(UUID id, ObjectNode sent) {
-        Encounter encounter = encounter(id);
-        T before = find(encounter, id);
-        StartForms.Filled<F> filled =
-                forms.accept(handed(id), sent, null, type, answers -> between(encounter, answers));
-        F form = filled.form();
+    public FormPrefill prefill(Recorded<T> recorded) {
+        FormPrefill current = as(recorded.result());
+        return new FormPrefill(current.data(), Map.of("firms", firms.options(recorded.encounter())), current.hidden());
+    }
+
+    @Override
+    public EncounterChange execute(Recorded<T> recorded, FormInput input) {
+        Encounter encounter = recorded.encounter();
+        UUID id = recorded.id();
+        T before = recorded.result();
+        F form = input.validate(type, answers -> between(encounter, answers));
         if (form.action() == Action.REMOVE) {
             remove(id);
             return changes.keep(
@@ -103,7 +114,7 @@ public abstract class CorrectResult<T, F extends CorrectResult.Correction> exten
                     Map.of(kind(), id.toString()),
                     form.grounds());
         }
-        forms.refuse(filled, wrong(encounter, before, form));
+        input.reject(wrong(encounter, before, form));
         T now = corrected(encounter, before, form);
         keep(now);
         Map<String, @Nullable Object> told = new LinkedHashMap<>();
@@ -120,7 +131,7 @@ public abstract class CorrectResult<T, F extends CorrectResult.Correction> exten
 
     abstract T find(Encounter encounter, UUID id);
 
-    /** The form as it would have been filled in. */
+    /** The current values as form data. */
     abstract FormPrefill as(T it);
 
     List<FieldError> between(Encounter encounter, Answers answers) {
@@ -137,7 +148,7 @@ public abstract class CorrectResult<T, F extends CorrectResult.Correction> exten
 
     abstract String name(T it);
 
-    /** All of it, as the trail tells it. */
+    /** The values for the audit log. */
     abstract Map<String, @Nullable Object> terms(T it);
 
     /** By the keys of the form, in their order. */

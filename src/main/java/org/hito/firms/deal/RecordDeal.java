@@ -3,22 +3,29 @@ package org.hito.firms.deal;
 import java.time.Clock;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
 import org.hito.firms.encounter.Encounter;
-import org.hito.firms.encounter.EncounterAct;
-import org.hito.firms.encounter.Encounters;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Permission;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.http.HttpStatus;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The team records who sold what to whom by an encounter. */
-@Component
-public class RecordDeal extends EncounterAct<Deal> {
+/** Records a sale that resulted from an encounter. */
+@CommandRoute(
+        name = "record-deal",
+        summary = "Record a sale that resulted from an encounter",
+        page = "/encounters/{id}/deals",
+        operation = "encounter_record",
+        status = HttpStatus.CREATED,
+        notice = "encounter.sell.done")
+@CommandForm(title = "encounter.sell")
+public class RecordDeal implements FormCommand<Encounter, Deal> {
 
     private final EncounterFirms firms;
     private final DealTable table;
@@ -29,8 +36,6 @@ public class RecordDeal extends EncounterAct<Deal> {
     private final Clock clock;
 
     RecordDeal(
-            StartForms forms,
-            Encounters encounters,
             EncounterFirms firms,
             DealTable table,
             DealTrail trail,
@@ -38,7 +43,6 @@ public class RecordDeal extends EncounterAct<Deal> {
             CommunityCalendar calendar,
             JsonMapper json,
             Clock clock) {
-        super(forms, "record-deal", encounters);
         this.firms = firms;
         this.table = table;
         this.trail = trail;
@@ -49,7 +53,7 @@ public class RecordDeal extends EncounterAct<Deal> {
     }
 
     @Override
-    protected FormPrefill begin(Encounter it) {
+    public FormPrefill prefill(Encounter it) {
         ObjectNode data = json.createObjectNode().put("day", calendar.today().toString());
         return new FormPrefill(data, Map.of("firms", firms.options(it)));
     }
@@ -60,20 +64,12 @@ public class RecordDeal extends EncounterAct<Deal> {
     }
 
     @Override
-    @Transactional
-    public Deal submitted(UUID id, ObjectNode sent) {
-        Encounter encounter = encounter(id);
-        StartForms.Filled<RecordDealForm> filled = forms.accept(
-                handed(id),
-                sent,
-                null,
-                RecordDealForm.class,
-                answers -> answers.notBefore("day", encounter.firstDay()));
-        RecordDealForm form = filled.form();
-        forms.refuse(filled, firms.withItself(encounter, form.seller(), "buyer", form.buyer()));
+    public Deal execute(Encounter encounter, FormInput input) {
+        RecordDealForm form = input.validate(RecordDealForm.class, answers -> answers.notBefore("day", encounter.firstDay()));
+        input.reject(firms.withItself(encounter, form.seller(), "buyer", form.buyer()));
         Deal made = new Deal(
                 UUID.randomUUID(),
-                id,
+                encounter.id(),
                 firms.firm(form.seller()),
                 firms.party(encounter, form.buyer()),
                 form.what().strip(),

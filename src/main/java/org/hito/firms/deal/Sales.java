@@ -18,19 +18,17 @@ import org.hito.firms.question.AskFirm;
 import org.hito.firms.question.Asked;
 import org.hito.firms.question.FirmAsk;
 import org.hito.firms.question.FirmQuestion;
+import org.hito.firms.question.FirmReply;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.web.Amounts;
 import org.hito.platform.web.Moments;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Asks firms some time after an encounter what they sold by it since, and keeps what they say. */
 @Component
@@ -42,7 +40,6 @@ public class Sales implements FirmAsk {
     private final Encounters encounters;
     private final FollowUp followUp;
     private final AskFirm ask;
-    private final StartForms forms;
     private final DealTrail trail;
     private final CurrentActor currentActor;
     private final CommunityCalendar calendar;
@@ -51,24 +48,11 @@ public class Sales implements FirmAsk {
     private final MessageSource messages;
     private final Clock clock;
 
-    Sales(
-            DealTable table,
-            Encounters encounters,
-            FollowUp followUp,
-            AskFirm ask,
-            StartForms forms,
-            DealTrail trail,
-            CurrentActor currentActor,
-            CommunityCalendar calendar,
-            Amounts amounts,
-            Moments moments,
-            MessageSource messages,
-            Clock clock) {
+    Sales(DealTable table, Encounters encounters, FollowUp followUp, AskFirm ask, DealTrail trail, CurrentActor currentActor, CommunityCalendar calendar, Amounts amounts, Moments moments, MessageSource messages, Clock clock) {
         this.table = table;
         this.encounters = encounters;
         this.followUp = followUp;
         this.ask = ask;
-        this.forms = forms;
         this.trail = trail;
         this.currentActor = currentActor;
         this.calendar = calendar;
@@ -176,8 +160,8 @@ public class Sales implements FirmAsk {
     }
 
     @Override
-    public void take(FirmQuestion question, TaskForms.Handed handed, ObjectNode sent) {
-        told(question, forms.accept(handed, sent, null, TellSalesForm.class).form());
+    public void take(FirmQuestion question, FirmReply reply) {
+        told(question, reply.as(TellSalesForm.class));
     }
 
     private Encounter encounter(FirmQuestion question) {

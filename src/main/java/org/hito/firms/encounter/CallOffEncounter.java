@@ -2,40 +2,34 @@ package org.hito.firms.encounter;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.web.Moments;
 import org.hito.workflow.engine.Processes;
-import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.databind.node.ObjectNode;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 
-/** Until its first day the team calls an encounter off: firms are told, and nothing is left to do about it. */
-@Component
-public class CallOffEncounter extends EncounterAct<Encounter> {
-    private final EncounterTable table;
+/** Calls an encounter off, until its first day. The firms are notified and its tasks end. */
+@CommandRoute(
+        name = "call-off-encounter",
+        summary = "Call an encounter off, until its first day",
+        page = "/encounters/{id}/call-off",
+        operation = "encounterChange_callOff",
+        notice = "encounter.call-off.done")
+@CommandForm(title = "encounter.call-off")
+public class CallOffEncounter implements FormCommand<Encounter, None> {
     private final ConcludeEncounter conclude;
     private final Processes processes;
     private final TeamAccess team;
     private final CommunityCalendar calendar;
     private final Moments moments;
 
-    CallOffEncounter(
-            StartForms forms,
-            EncounterTable table,
-            Encounters encounters,
-            ConcludeEncounter conclude,
-            Processes processes,
-            TeamAccess team,
-            CommunityCalendar calendar,
-            Moments moments) {
-        super(forms, "call-off-encounter", encounters);
-        this.table = table;
+    CallOffEncounter(ConcludeEncounter conclude, Processes processes, TeamAccess team, CommunityCalendar calendar, Moments moments) {
         this.conclude = conclude;
         this.processes = processes;
         this.team = team;
@@ -43,12 +37,7 @@ public class CallOffEncounter extends EncounterAct<Encounter> {
         this.moments = moments;
     }
 
-    @Override
-    protected FormPrefill begin(Encounter it) {
-        return FormPrefill.NONE;
-    }
-
-    /** On the first day itself too, as long as nobody was seen there; later it is told how it went. */
+    /** Still permitted on the first day, as long as nothing shows that it took place. */
     @Override
     public Permission permission(Encounter it) {
         return team.permission(it.initiative())
@@ -62,13 +51,10 @@ public class CallOffEncounter extends EncounterAct<Encounter> {
     }
 
     @Override
-    @Transactional
-    public Encounter submitted(UUID id, ObjectNode sent) {
-        table.lock(encounter(id).id());
-        CallOffEncounterForm form =
-                forms.accept(handed(id), sent, null, CallOffEncounterForm.class).form();
-        processes.tell(EncounterModel.ENDED, EncounterModel.ID, id.toString(), Map.of());
-        conclude.execute(id, false, form.grounds());
-        return table.lock(id);
+    public None execute(Encounter encounter, FormInput input) {
+        CallOffEncounterForm form = input.validate(CallOffEncounterForm.class);
+        processes.tell(EncounterModel.ENDED, EncounterModel.ID, encounter.id().toString(), Map.of());
+        conclude.execute(encounter.id(), false, form.grounds());
+        return None.NONE;
     }
 }

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
+import org.hito.command.CommandRoute;
 import org.hito.firms.encounter.EncounterChange.About;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
@@ -14,18 +14,24 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.InboxTasks;
-import org.hito.workflow.task.StartForms;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Another day, another place: until somebody says how it went, the team changes an encounter, and firms are told. */
-@Component
-public class ChangeEncounter extends EncounterAct<Encounter> {
+/** Changes the dates, the place or the texts of an open encounter, and notifies the firms. */
+@CommandRoute(
+        name = "change-encounter",
+        summary = "Change an encounter and notify the firms that are coming",
+        page = "/encounters/{id}/changes",
+        operation = "encounterChange_change",
+        notice = "encounter.change.done")
+@CommandForm(title = "encounter.change")
+public class ChangeEncounter implements FormCommand<Encounter, Encounter> {
     private final EncounterTable table;
     private final GuestTable guests;
     private final TellGuests tell;
@@ -37,9 +43,7 @@ public class ChangeEncounter extends EncounterAct<Encounter> {
     private final JsonMapper json;
 
     ChangeEncounter(
-            StartForms forms,
             EncounterTable table,
-            Encounters encounters,
             GuestTable guests,
             TellGuests tell,
             EncounterChanges changes,
@@ -48,7 +52,6 @@ public class ChangeEncounter extends EncounterAct<Encounter> {
             TeamAccess team,
             CommunityCalendar calendar,
             JsonMapper json) {
-        super(forms, "change-encounter", encounters);
         this.table = table;
         this.guests = guests;
         this.tell = tell;
@@ -61,7 +64,7 @@ public class ChangeEncounter extends EncounterAct<Encounter> {
     }
 
     @Override
-    protected FormPrefill begin(Encounter it) {
+    public FormPrefill prefill(Encounter it) {
         ObjectNode data = json.createObjectNode();
         answers(it).forEach(data::put);
         if (it.firstDay().equals(it.lastDay())) {
@@ -70,31 +73,27 @@ public class ChangeEncounter extends EncounterAct<Encounter> {
         return FormPrefill.of(data);
     }
 
-    /** Until it is told how it went. */
+    /** Permitted until the encounter is concluded. */
     @Override
     public Permission permission(Encounter it) {
         return team.permission(it.initiative()).unless(!it.open(), () -> new StateMoved("problem.encounter-over"));
     }
 
     @Override
-    @Transactional
-    public Encounter submitted(UUID id, ObjectNode sent) {
-        Encounter before = table.lock(encounter(id).id());
-        ChangeEncounterForm form = forms.accept(
-                        handed(id), sent, null, ChangeEncounterForm.class, answers -> wrong(before, answers))
-                .form();
+    public Encounter execute(Encounter before, FormInput input) {
+        ChangeEncounterForm form = input.validate(ChangeEncounterForm.class, answers -> wrong(before, answers));
         Encounter now = before.as(form);
         table.change(now);
-        tasks.due(EncounterModel.ID, id.toString(), deadlines.ofTask(now));
+        tasks.due(EncounterModel.ID, now.id().toString(), deadlines.ofTask(now));
         if (!now.sameForGuests(before)) {
             tell.changed(now, form.grounds());
         }
-        // kept last: whoever was asked before it reads what changed
+        // Stored last, because invitations show only the changes that are newer than they are.
         changes.keep(before, About.ENCOUNTER, now.name(), answers(before), answers(now), Map.of(), form.grounds());
         return now;
     }
 
-    /** Nothing is moved to a day that has passed, nor away from a day on which firms came. */
+    /** The first day cannot move into the past, or move at all once firms have attended. */
     private List<FieldError> wrong(Encounter before, Answers answers) {
         List<FieldError> errors = new ArrayList<>(ConveneEncounter.inOrder(answers));
         LocalDate today = calendar.today();

@@ -7,33 +7,38 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
 import org.hito.firms.encounter.ConveneEncounterForm.Guests;
 import org.hito.firms.need.RecordNeed;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
+import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.command.SentForm;
-import org.hito.workflow.task.StartForm;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
-import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.databind.node.ObjectNode;
+import org.springframework.http.HttpStatus;
 
-/** Director and professional convene an encounter; its model invites the firms and goes with it until a year after. */
-@Component
-public class ConveneEncounter implements StartForm {
+/** Convenes an encounter and starts its process, which invites the firms and follows up for a year. */
+@CommandRoute(
+        name = "convene-encounter",
+        summary = "Convene an encounter and invite its firms",
+        page = "/initiatives/{id}/encounters/new",
+        api = "POST /api/initiatives/{id}/encounters",
+        operation = "encounter_convene",
+        status = HttpStatus.CREATED,
+        notice = "encounter.convened",
+        back = "/initiatives/{id}/encounters")
+@CommandForm(title = "encounter.convene", branching = true)
+public class ConveneEncounter implements FormCommand<Initiative, Encounter> {
 
-    private static final String FORM = "convene-encounter";
-
-    private final StartForms forms;
     private final EncounterTable table;
     private final GuestTable guests;
     private final RecordNeed register;
@@ -44,18 +49,7 @@ public class ConveneEncounter implements StartForm {
     private final CommunityCalendar calendar;
     private final Clock clock;
 
-    ConveneEncounter(
-            StartForms forms,
-            EncounterTable table,
-            GuestTable guests,
-            RecordNeed register,
-            TeamAccess team,
-            Processes processes,
-            EncounterTrail trail,
-            CurrentActor currentActor,
-            CommunityCalendar calendar,
-            Clock clock) {
-        this.forms = forms;
+    ConveneEncounter(EncounterTable table, GuestTable guests, RecordNeed register, TeamAccess team, Processes processes, EncounterTrail trail, CurrentActor currentActor, CommunityCalendar calendar, Clock clock) {
         this.table = table;
         this.guests = guests;
         this.register = register;
@@ -68,36 +62,19 @@ public class ConveneEncounter implements StartForm {
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public Permission permission(Initiative initiative) {
+        return team.permission(initiative);
     }
 
-    /** @param initiative whose firms meet */
     @Override
-    public FormPrefill prefill(@Nullable UUID initiative) {
-        if (initiative == null) {
-            throw new NotFound("problem.initiative-not-found");
-        }
-        team.mustRecord(initiative);
-        return new FormPrefill(null, Map.of("firms", register.firms(initiative)));
+    public FormPrefill prefill(Initiative initiative) {
+        return new FormPrefill(null, Map.of("firms", register.firms(initiative.id())));
     }
 
-    public TaskForms.Handed handed(UUID initiative) {
-        return forms.handed(FORM, initiative);
-    }
-
-    /** What a client sent, which may hold the data of the form and nothing else. */
-    @Transactional
-    public Encounter submitted(UUID initiative, SentForm sent) {
-        team.mustRecord(initiative);
-        return submitted(initiative, forms.data(FORM, sent));
-    }
-
-    @Transactional
-    public Encounter submitted(UUID initiative, ObjectNode sent) {
-        ConveneEncounterForm form = forms.accept(
-                        handed(initiative), sent, null, ConveneEncounterForm.class, this::wrong)
-                .form();
+    @Override
+    public Encounter execute(Initiative subject, FormInput input) {
+        UUID initiative = subject.id();
+        ConveneEncounterForm form = input.validate(ConveneEncounterForm.class, this::wrong);
         Encounter made = new Encounter(
                 UUID.randomUUID(),
                 initiative,
@@ -124,6 +101,16 @@ public class ConveneEncounter implements StartForm {
         return made;
     }
 
+    @Override
+    public Redirect redirect(Initiative initiative, Encounter encounter, Redirect standard) {
+        return standard.to("/encounters/" + encounter.id());
+    }
+
+    @Override
+    public String location(Encounter encounter) {
+        return "/api/encounters/" + encounter.id();
+    }
+
     private List<UUID> invited(UUID initiative, ConveneEncounterForm form) {
         List<String> firms = form.guests() == Guests.ALL
                 ? register.firms(initiative).stream().map(FormOption::value).toList()
@@ -131,7 +118,7 @@ public class ConveneEncounter implements StartForm {
         return firms.stream().map(UUID::fromString).toList();
     }
 
-    /** Nobody is called to what is over; whoever can still come on its last day is. */
+    /** The last day must not be in the past. */
     private List<FieldError> wrong(Answers answers) {
         List<FieldError> errors = inOrder(answers);
         String last = answers.day("lastDay").isPresent() ? "lastDay" : "firstDay";

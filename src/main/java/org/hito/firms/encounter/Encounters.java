@@ -5,11 +5,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
-import org.hito.initiative.Team;
-import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotFound;
@@ -17,44 +17,28 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.past.Past;
 import org.hito.platform.web.Moments;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Encounters as they are read: firms among themselves are for the team of the initiative and for the auditor. */
 @Component
-public class Encounters {
+public class Encounters implements SubjectLoader<Encounter> {
 
     private final EncounterTable table;
     private final GuestTable guests;
     private final MeetingTable meetings;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
-    private final TeamAccess team;
-    private final Team members;
     private final CurrentActor currentActor;
     private final CommunityCalendar calendar;
     private final Moments moments;
     private final Past past;
 
-    Encounters(
-            EncounterTable table,
-            GuestTable guests,
-            MeetingTable meetings,
-            Initiatives initiatives,
-            InitiativeAccess access,
-            TeamAccess team,
-            Team members,
-            CurrentActor currentActor,
-            CommunityCalendar calendar,
-            Moments moments,
-            Past past) {
+    Encounters(EncounterTable table, GuestTable guests, MeetingTable meetings, Initiatives initiatives, InitiativeAccess access, CurrentActor currentActor, CommunityCalendar calendar, Moments moments, Past past) {
         this.table = table;
         this.guests = guests;
         this.meetings = meetings;
         this.initiatives = initiatives;
         this.access = access;
-        this.team = team;
-        this.members = members;
         this.currentActor = currentActor;
         this.calendar = calendar;
         this.moments = moments;
@@ -77,16 +61,6 @@ public class Encounters {
         return past.there("encounter", "id", id, () -> table.find(id)
                 .filter(it -> sees(it.initiative()))
                 .orElseThrow(Encounters::unknown));
-    }
-
-    /** For whoever records what is done about it. */
-    public Encounter recorded(@Nullable UUID id) {
-        if (id == null) {
-            throw unknown();
-        }
-        Encounter it = get(id);
-        team.mustRecord(it.initiative());
-        return it;
     }
 
     /** Leave to say what happened there, once it has begun. */
@@ -129,15 +103,30 @@ public class Encounters {
         return meetings.of(encounter);
     }
 
-    /** Whether the acting person convenes encounters there and records what comes of them. */
-    public boolean records(UUID initiative) {
-        return team.permission(initiative).isGranted();
-    }
-
     /** Whether the acting person sees what firms of an initiative do among themselves. */
     public boolean sees(UUID initiative) {
         Sight sight = access.sight(initiatives.get(initiative));
         return sight == Sight.TEAM || sight == Sight.AUDIT;
+    }
+
+    @Override
+    public Encounter find(Target target) {
+        return get(target.id("problem.encounter-not-found"));
+    }
+
+    @Override
+    public Encounter lock(Target target) {
+        return table.lock(find(target).id());
+    }
+
+    @Override
+    public String page(Encounter encounter) {
+        return "/encounters/" + encounter.id();
+    }
+
+    @Override
+    public String title(Encounter encounter) {
+        return encounter.name();
     }
 
     public static NotFound unknown() {

@@ -15,10 +15,9 @@ import org.hito.firms.need.Need;
 import org.hito.firms.question.Asked;
 import org.hito.firms.question.FirmAsk;
 import org.hito.firms.question.FirmQuestion;
+import org.hito.firms.question.FirmReply;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -37,31 +36,18 @@ public class Invitations implements FirmAsk {
     private final EncounterChanges changes;
     private final EncounterDeadlines deadlines;
     private final EncounterWords words;
-    private final StartForms forms;
     private final EncounterTrail trail;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
     private final Clock clock;
 
-    Invitations(
-            EncounterTable table,
-            GuestTable guests,
-            MeetingTable meetings,
-            EncounterChanges changes,
-            EncounterDeadlines deadlines,
-            EncounterWords words,
-            StartForms forms,
-            EncounterTrail trail,
-            CommunityCalendar calendar,
-            JsonMapper json,
-            Clock clock) {
+    Invitations(EncounterTable table, GuestTable guests, MeetingTable meetings, EncounterChanges changes, EncounterDeadlines deadlines, EncounterWords words, EncounterTrail trail, CommunityCalendar calendar, JsonMapper json, Clock clock) {
         this.table = table;
         this.guests = guests;
         this.meetings = meetings;
         this.changes = changes;
         this.deadlines = deadlines;
         this.words = words;
-        this.forms = forms;
         this.trail = trail;
         this.calendar = calendar;
         this.json = json;
@@ -210,10 +196,10 @@ public class Invitations implements FirmAsk {
     }
 
     @Override
-    public void take(FirmQuestion question, TaskForms.Handed handed, ObjectNode sent) {
+    public void take(FirmQuestion question, FirmReply reply) {
         answered(
                 question,
-                forms.accept(handed, sent, null, AnswerInvitationForm.class).form());
+                reply.as(AnswerInvitationForm.class));
     }
 
     private Encounter encounter(FirmQuestion question) {

@@ -5,21 +5,29 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.command.CommandRoute;
 import org.hito.firms.need.RecordNeed;
 import org.hito.form.FormOption;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.databind.node.ObjectNode;
+import org.springframework.http.HttpStatus;
 
-/** The team invites more firms to an encounter that it has convened. */
-@Component
-public class InviteFirms extends EncounterAct<List<Guest>> {
-    private final EncounterTable table;
+/** Invites more firms to an encounter, and returns the whole guest list. */
+@CommandRoute(
+        name = "invite-firms",
+        summary = "Invite more firms to an encounter; returns the whole guest list",
+        page = "/encounters/{id}/invitations",
+        operation = "encounterChange_invite",
+        status = HttpStatus.CREATED,
+        notice = "encounter.invite.done")
+@CommandForm(title = "encounter.invite")
+public class InviteFirms implements FormCommand<Encounter, PageOf<Guest>> {
     private final GuestTable guests;
     private final RecordNeed register;
     private final TellGuests tell;
@@ -27,18 +35,7 @@ public class InviteFirms extends EncounterAct<List<Guest>> {
     private final EncounterTrail trail;
     private final CommunityCalendar calendar;
 
-    InviteFirms(
-            StartForms forms,
-            EncounterTable table,
-            Encounters encounters,
-            GuestTable guests,
-            RecordNeed register,
-            TellGuests tell,
-            ChangeEncounter change,
-            EncounterTrail trail,
-            CommunityCalendar calendar) {
-        super(forms, "invite-firms", encounters);
-        this.table = table;
+    InviteFirms(GuestTable guests, RecordNeed register, TellGuests tell, ChangeEncounter change, EncounterTrail trail, CommunityCalendar calendar) {
         this.guests = guests;
         this.register = register;
         this.tell = tell;
@@ -47,13 +44,13 @@ public class InviteFirms extends EncounterAct<List<Guest>> {
         this.calendar = calendar;
     }
 
-    /** Firms of the register that are not on its list. */
+    /** Offers the firms that are not invited yet. */
     @Override
-    protected FormPrefill begin(Encounter it) {
+    public FormPrefill prefill(Encounter it) {
         return new FormPrefill(null, Map.of("firms", others(it)));
     }
 
-    /** As long as there is something to come to, and somebody to invite. */
+    /** Permitted until the last day, while some firm is not invited. */
     @Override
     public Permission permission(Encounter it) {
         return change.permission(it)
@@ -70,20 +67,17 @@ public class InviteFirms extends EncounterAct<List<Guest>> {
                 .toList();
     }
 
-    /** The list as it stands with them. */
     @Override
-    @Transactional
-    public List<Guest> submitted(UUID id, ObjectNode sent) {
-        Encounter it = table.lock(encounter(id).id());
-        Set<UUID> firms = forms.accept(handed(id), sent, null, InviteFirmsForm.class).form().firms().stream()
+    public PageOf<Guest> execute(Encounter it, FormInput input) {
+        Set<UUID> firms = input.validate(InviteFirmsForm.class).firms().stream()
                 .map(UUID::fromString)
                 .collect(Collectors.toSet());
-        guests.invite(id, firms);
-        List<Guest> all = guests.of(id);
+        guests.invite(it.id(), firms);
+        List<Guest> all = guests.of(it.id());
         List<Guest> invited =
                 all.stream().filter(guest -> firms.contains(guest.firm().id())).toList();
         tell.invite(it, invited);
         trail.invited(it, invited);
-        return all;
+        return new PageOf<>(all, null);
     }
 }

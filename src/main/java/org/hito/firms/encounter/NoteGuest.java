@@ -4,23 +4,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
 import org.hito.firms.encounter.NoteGuestForm.Said;
 import org.hito.firms.question.FirmQuestion;
 import org.hito.firms.question.FirmQuestions;
 import org.hito.form.FormOption;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.databind.node.ObjectNode;
 
-/** The team notes what a firm told it otherwise than by the link of its mail, or takes off the list whoever was invited by mistake. */
-@Component
-public class NoteGuest extends EncounterAct<List<Guest>> {
-    private final EncounterTable table;
+/**
+ * Records a reply that a firm gave directly to the team, or removes a firm that was invited by mistake. Returns the
+ * whole guest list.
+ */
+@CommandRoute(
+        name = "note-guest",
+        summary = "Record a firm's reply to its invitation, or remove the firm; returns the whole guest list",
+        page = "/encounters/{id}/answers",
+        operation = "encounterChange_noteGuest",
+        notice = "encounter.note-guest.done")
+@CommandForm(title = "encounter.note-guest", branching = true)
+public class NoteGuest implements FormCommand<Encounter, PageOf<Guest>> {
     private final GuestTable guests;
     private final MeetingTable meetings;
     private final FirmQuestions questions;
@@ -30,20 +39,7 @@ public class NoteGuest extends EncounterAct<List<Guest>> {
     private final CommunityCalendar calendar;
     private final Invitations invitations;
 
-    NoteGuest(
-            StartForms forms,
-            EncounterTable table,
-            Encounters encounters,
-            GuestTable guests,
-            MeetingTable meetings,
-            FirmQuestions questions,
-            TellGuests tell,
-            ChangeEncounter change,
-            EncounterTrail trail,
-            CommunityCalendar calendar,
-            Invitations invitations) {
-        super(forms, "note-guest", encounters);
-        this.table = table;
+    NoteGuest(GuestTable guests, MeetingTable meetings, FirmQuestions questions, TellGuests tell, ChangeEncounter change, EncounterTrail trail, CommunityCalendar calendar, Invitations invitations) {
         this.guests = guests;
         this.meetings = meetings;
         this.questions = questions;
@@ -55,11 +51,11 @@ public class NoteGuest extends EncounterAct<List<Guest>> {
     }
 
     @Override
-    protected FormPrefill begin(Encounter it) {
+    public FormPrefill prefill(Encounter it) {
         return new FormPrefill(null, Map.of("firms", awaited(it)));
     }
 
-    /** Later the list at the door says who was there. */
+    /** Permitted until the last day. After that, only attendance is recorded. */
     @Override
     public Permission permission(Encounter it) {
         return change.permission(it)
@@ -75,13 +71,10 @@ public class NoteGuest extends EncounterAct<List<Guest>> {
                 .toList();
     }
 
-    /** The list as it stands then. */
     @Override
-    @Transactional
-    public List<Guest> submitted(UUID id, ObjectNode sent) {
-        Encounter it = table.lock(encounter(id).id());
-        NoteGuestForm form =
-                forms.accept(handed(id), sent, null, NoteGuestForm.class).form();
+    public PageOf<Guest> execute(Encounter it, FormInput input) {
+        UUID id = it.id();
+        NoteGuestForm form = input.validate(NoteGuestForm.class);
         Guest guest = guests.find(id, form.firm()).orElseThrow();
         List<FirmQuestion> open = questions.dropped(id, form.firm());
         if (form.said() == Said.TAKEN_OFF) {
@@ -98,6 +91,6 @@ public class NoteGuest extends EncounterAct<List<Guest>> {
                     form.who(),
                     form.wish());
         }
-        return guests.of(id);
+        return new PageOf<>(guests.of(id), null);
     }
 }

@@ -4,15 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.initiative.TeamAccess;
+import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
-import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.JsonNode;
@@ -20,9 +23,15 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The team says who should meet whom; the form begins with what is planned, at first with what the application proposes. */
-@Component
-public class PlanMeetings extends EncounterAct<List<Meeting>> {
+/** Plans which firms meet each other at an encounter. The process task uses the same form. */
+@CommandRoute(
+        name = "plan-meetings",
+        summary = "Replace the planned meetings of an encounter",
+        page = "/encounters/{id}/meetings",
+        operation = "encounter_plan",
+        notice = "encounter.plan.done")
+@CommandForm(title = "encounter.plan")
+public class PlanMeetings implements FormCommand<Encounter, PageOf<Meeting>> {
 
     private static final String ROWS = "meetings";
 
@@ -35,16 +44,13 @@ public class PlanMeetings extends EncounterAct<List<Meeting>> {
     private final JsonMapper json;
 
     PlanMeetings(
-            StartForms forms,
             EncounterTable table,
-            Encounters encounters,
             GuestTable guests,
             MeetingTable meetings,
             ProposedMeetings proposed,
             TeamAccess team,
             EncounterTrail trail,
             JsonMapper json) {
-        super(forms, "plan-meetings", encounters);
         this.table = table;
         this.guests = guests;
         this.meetings = meetings;
@@ -54,15 +60,15 @@ public class PlanMeetings extends EncounterAct<List<Meeting>> {
         this.json = json;
     }
 
-    /** As long as it can still come about. */
+    /** Permitted until the encounter is concluded. */
     @Override
     public Permission permission(Encounter it) {
         return team.permission(it.initiative()).unless(!it.open(), () -> new StateMoved("problem.encounter-over"));
     }
 
-    /** Both ends of a meeting are chosen among the firms; what is planned already, or proposed, stands there. */
+    /** Starts with the current plan, or with a proposal if there is none. */
     @Override
-    public FormPrefill begin(Encounter it) {
+    public FormPrefill prefill(Encounter it) {
         List<Meeting> planned = meetings.of(it.id());
         List<PlanMeetingsForm.Row> rows = planned.isEmpty()
                 ? proposed.of(it)
@@ -101,12 +107,9 @@ public class PlanMeetings extends EncounterAct<List<Meeting>> {
     }
 
     @Override
-    @Transactional
-    public List<Meeting> submitted(UUID encounter, ObjectNode sent) {
-        PlanMeetingsForm form = forms.accept(handed(encounter), sent, null, PlanMeetingsForm.class, this::between)
-                .form();
-        keep(encounter, form);
-        return meetings.of(encounter);
+    public PageOf<Meeting> execute(Encounter encounter, FormInput input) {
+        keep(encounter.id(), input.validate(PlanMeetingsForm.class, this::between));
+        return new PageOf<>(meetings.of(encounter.id()), null);
     }
 
     @Transactional(propagation = Propagation.MANDATORY)

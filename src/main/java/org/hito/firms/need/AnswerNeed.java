@@ -6,41 +6,50 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
 import org.hito.firms.service.ClusterService;
 import org.hito.firms.service.Services;
 import org.hito.form.FormOption;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.NotFound;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.Permission;
 import org.hito.project.register.ProjectFilter;
 import org.hito.project.register.ProjectList;
 import org.hito.project.register.ProjectStatus;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
+import org.hito.workflow.task.StartFormPage;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.ui.Model;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Director and professional answer a need by a service, a project or an encounter, or say openly that they do not. Another answer takes its place. */
-@Component
-public class AnswerNeed extends StartForms.About<Need> {
+/**
+ * Answers a need with a service, a project or an encounter, or declines it. A later answer replaces the earlier one.
+ */
+@CommandRoute(
+        name = "answer-need",
+        summary = "Answer a need, replacing any earlier answer",
+        page = "/needs/{id}/answer",
+        operation = "need_answer",
+        notice = "business.need.answered")
+@CommandForm(title = "business.need.answer", branching = true)
+public class AnswerNeed implements FormCommand<Need, None> {
 
-    private static final String FORM = "answer-need";
-
-    /** After which the firm is asked what it brought (ours); whoever answers may name another day. */
+    /** The default time until the firm is asked about the outcome. The method does not prescribe it. */
     private static final int MONTHS = 3;
 
     private final NeedTable table;
-    private final Needs needs;
     private final Services services;
     private final ProjectList projects;
     private final EncountersAhead encounters;
@@ -53,24 +62,8 @@ public class AnswerNeed extends StartForms.About<Need> {
     private final JsonMapper json;
     private final Clock clock;
 
-    AnswerNeed(
-            StartForms forms,
-            NeedTable table,
-            Needs needs,
-            Services services,
-            ProjectList projects,
-            EncountersAhead encounters,
-            TeamAccess team,
-            NeedTrail trail,
-            ApplicationEventPublisher events,
-            CurrentActor currentActor,
-            CommunityCalendar calendar,
-            MessageSource texts,
-            JsonMapper json,
-            Clock clock) {
-        super(forms);
+    AnswerNeed(NeedTable table, Services services, ProjectList projects, EncountersAhead encounters, TeamAccess team, NeedTrail trail, ApplicationEventPublisher events, CurrentActor currentActor, CommunityCalendar calendar, MessageSource texts, JsonMapper json, Clock clock) {
         this.table = table;
-        this.needs = needs;
         this.services = services;
         this.projects = projects;
         this.encounters = encounters;
@@ -85,18 +78,18 @@ public class AnswerNeed extends StartForms.About<Need> {
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public Permission permission(Need need) {
+        return team.permission(need.initiative());
     }
 
-    /** @param need that is answered */
     @Override
-    public FormPrefill prefill(@Nullable UUID need) {
-        if (need == null) {
-            throw new NotFound("problem.need-not-found");
-        }
-        UUID initiative = needs.get(need).initiative();
-        team.mustRecord(initiative);
+    public StartFormPage.Around layout(StartFormPage.Around standard, Need need, Model model) {
+        return Needs.withFirm(standard, need);
+    }
+
+    @Override
+    public FormPrefill prefill(Need need) {
+        UUID initiative = need.initiative();
         List<FormOption> offered = services(initiative);
         List<FormOption> running = projects(initiative);
         List<FormOption> answers = new ArrayList<>();
@@ -137,23 +130,16 @@ public class AnswerNeed extends StartForms.About<Need> {
     }
 
     @Override
-    @Transactional
-    public Need submitted(UUID id, ObjectNode sent) {
-        TaskForms.Handed handed = handed(id);
-        AnswerNeedForm form = forms.accept(
-                        handed,
-                        sent,
-                        null,
-                        AnswerNeedForm.class,
-                        answers -> answers.notBefore("askOn", calendar.today()))
-                .form();
+    public None execute(Need subject, FormInput input) {
+        AnswerNeedForm form = input.validate(AnswerNeedForm.class, answers -> answers.notBefore("askOn", calendar.today()));
+        UUID id = subject.id();
         Need need = table.lock(id).orElseThrow(Needs::unknown);
         String about = form.about();
         Answer answer = new Answer(
                 UUID.randomUUID(),
                 form.answer(),
                 about == null ? null : UUID.fromString(about),
-                about == null ? null : named(handed, form.answer(), about),
+                about == null ? null : label(input.form(), form.answer(), about),
                 form.words().strip(),
                 form.askOn(),
                 currentActor.person(),
@@ -162,10 +148,10 @@ public class AnswerNeed extends StartForms.About<Need> {
         table.answer(id, answer);
         trail.answered(need, answer);
         events.publishEvent(new NeedAnswered(id));
-        return needs.get(id);
+        return None.NONE;
     }
 
-    private static @Nullable String named(TaskForms.Handed handed, AnswerKind kind, String about) {
+    private static @Nullable String label(TaskForms.Handed handed, AnswerKind kind, String about) {
         return handed.schema().field(kind.name().toLowerCase(Locale.ROOT)).stream()
                 .flatMap(it -> it.options().stream())
                 .filter(it -> it.value().equals(about))

@@ -2,32 +2,32 @@ package org.hito.firms.need;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
-import org.hito.initiative.TeamAccess;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.past.Past;
+import org.hito.workflow.task.StartFormPage;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Needs as they are read: what a firm says of itself is for the team of its initiative and for the auditor. */
 @Component
-public class Needs {
+public class Needs implements SubjectLoader<Need> {
 
     private final NeedTable table;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
-    private final TeamAccess team;
     private final Past past;
 
-    Needs(NeedTable table, Initiatives initiatives, InitiativeAccess access, TeamAccess team, Past past) {
+    Needs(NeedTable table, Initiatives initiatives, InitiativeAccess access, Past past) {
         this.table = table;
         this.initiatives = initiatives;
         this.access = access;
-        this.team = team;
         this.past = past;
     }
 
@@ -74,11 +74,6 @@ public class Needs {
         return table.answeredBy(answer).orElseThrow(Needs::unknown);
     }
 
-    /** Whether the acting person records and answers needs there. */
-    public boolean records(UUID initiative) {
-        return team.permission(initiative).isGranted();
-    }
-
     private boolean sees(UUID initiative) {
         Sight sight = access.sight(initiatives.get(initiative));
         return sight == Sight.TEAM || sight == Sight.AUDIT;
@@ -86,5 +81,26 @@ public class Needs {
 
     static NotFound unknown() {
         return new NotFound("problem.need-not-found");
+    }
+
+    @Override
+    public Need find(Target target) {
+        return get(target.id("problem.need-not-found"));
+    }
+
+    @Override
+    public String page(Need need) {
+        return "/needs/" + need.id();
+    }
+
+    @Override
+    public String title(Need need) {
+        return need.what();
+    }
+
+    /** Adds the firm to the subject line of a form page. */
+    public static StartFormPage.Around withFirm(StartFormPage.Around page, Need need) {
+        Need.Firm firm = need.firm();
+        return firm == null ? page : page.about(firm.name() + ": " + need.what());
     }
 }

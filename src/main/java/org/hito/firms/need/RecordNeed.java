@@ -6,8 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
+import org.hito.command.Target;
 import org.hito.form.FormOption;
 import org.hito.identity.People;
+import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ActorRegister;
@@ -15,34 +19,44 @@ import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.Standing;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.command.SentForm;
-import org.hito.workflow.task.StartForm;
-import org.hito.workflow.task.StartForms;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpStatus;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Director and professional record what a firm said it needs, in a visit, a meeting or a call. */
-@Component
-public class RecordNeed implements StartForm {
+/** Records what a firm said it needs, in a visit, a meeting or a call. */
+@Order(1)
+@CommandRoute(
+        name = RecordNeed.FORM,
+        summary = "Record what a firm needs",
+        page = "/initiatives/{id}/needs/new",
+        api = "POST /api/initiatives/{id}/needs",
+        operation = "need_record",
+        status = HttpStatus.CREATED,
+        notice = "business.need.recorded",
+        back = "/initiatives/{id}/needs")
+@CommandForm(title = "business.need.record")
+public class RecordNeed implements FormCommand<Initiative, Need> {
 
     public static final String FORM = "record-need";
 
-    /** Where the firm itself says it, who it is, where and when is known. */
+    /** Hides the firm, the source and the date, which are known when the firm itself states a need. */
     public static final FormPrefill OF_ITSELF = new FormPrefill(
             null, Map.of(), Map.of("reached", "=true", "firm", "=true", "source", "=true", "saidOn", "=true"));
 
     private static final String REACHED = "reached";
     private static final String FIRM = "firm";
 
-    private final StartForms forms;
     private final NeedTable table;
     private final ActorRegister register;
     private final Organisations organisations;
@@ -54,19 +68,7 @@ public class RecordNeed implements StartForm {
     private final JsonMapper json;
     private final Clock clock;
 
-    RecordNeed(
-            StartForms forms,
-            NeedTable table,
-            ActorRegister register,
-            Organisations organisations,
-            TeamAccess team,
-            People people,
-            NeedTrail trail,
-            CurrentActor currentActor,
-            CommunityCalendar calendar,
-            JsonMapper json,
-            Clock clock) {
-        this.forms = forms;
+    RecordNeed(NeedTable table, ActorRegister register, Organisations organisations, TeamAccess team, People people, NeedTrail trail, CurrentActor currentActor, CommunityCalendar calendar, JsonMapper json, Clock clock) {
         this.table = table;
         this.register = register;
         this.organisations = organisations;
@@ -80,17 +82,13 @@ public class RecordNeed implements StartForm {
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public Permission permission(Initiative initiative) {
+        return team.permission(initiative);
     }
 
     @Override
-    public FormPrefill prefill(@Nullable UUID initiative) {
-        if (initiative == null) {
-            throw new NotFound("problem.initiative-not-found");
-        }
-        team.mustRecord(initiative);
-        List<FormOption> firms = firms(initiative);
+    public FormPrefill prefill(Initiative initiative) {
+        List<FormOption> firms = firms(initiative.id());
         if (firms.isEmpty()) {
             throw new StateMoved("problem.no-firm-to-hear");
         }
@@ -98,7 +96,28 @@ public class RecordNeed implements StartForm {
         return new FormPrefill(data, Map.of("firms", firms), Map.of(REACHED, "=true"));
     }
 
-    /** Those that the register of the initiative names and that have not left. */
+    @Override
+    public TaskForms.Handed preselect(TaskForms.Handed form, Initiative initiative, Target target) {
+        return form.choosingIfOffered(FIRM, target.parameter(FIRM));
+    }
+
+    @Override
+    public Need execute(Initiative initiative, FormInput input) {
+        RecordNeedForm form = input.validate(RecordNeedForm.class);
+        return keep(initiative.id(), UUID.fromString(Objects.requireNonNull(form.firm())), form);
+    }
+
+    @Override
+    public Redirect redirect(Initiative initiative, Need need, Redirect standard) {
+        return standard.to("/needs/" + need.id());
+    }
+
+    @Override
+    public String location(Need need) {
+        return "/api/needs/" + need.id();
+    }
+
+    /** The firms in the initiative's register that have not left. */
     public List<FormOption> firms(UUID initiative) {
         return register.of(initiative).stream()
                 .filter(it -> it.actor().kind() == ActorKind.FIRM && it.standing() != Standing.LEFT)
@@ -108,32 +127,7 @@ public class RecordNeed implements StartForm {
                 .toList();
     }
 
-    /** @param firm that it begins with; what is none of the initiative is left aside */
-    public TaskForms.Handed handed(UUID initiative, @Nullable String firm) {
-        TaskForms.Handed handed = forms.handed(FORM, initiative);
-        return handed.schema().field(FIRM).stream()
-                .flatMap(it -> it.options().stream())
-                .filter(it -> it.value().equals(firm))
-                .findFirst()
-                .map(it -> handed.choosing(FIRM, it))
-                .orElse(handed);
-    }
-
-    /** What a client sent, which may hold the data of the form and nothing else. */
-    @Transactional
-    public Need submitted(UUID initiative, SentForm sent) {
-        team.mustRecord(initiative);
-        return submitted(initiative, forms.data(FORM, sent));
-    }
-
-    @Transactional
-    public Need submitted(UUID initiative, ObjectNode sent) {
-        RecordNeedForm form = forms.accept(handed(initiative, null), sent, null, RecordNeedForm.class)
-                .form();
-        return keep(initiative, UUID.fromString(Objects.requireNonNull(form.firm())), form);
-    }
-
-    /** The firm is known, and so is where it said it if the form does not tell: in a call, or by itself. */
+    /** Stores the need of a known firm. If the form names no source, it is a call or the firm itself. */
     @Transactional(propagation = Propagation.MANDATORY)
     public Need keep(UUID initiative, UUID firm, RecordNeedForm form) {
         UUID person = currentActor.get().person();
@@ -147,7 +141,7 @@ public class RecordNeed implements StartForm {
                 null);
     }
 
-    /** By its link nobody is signed in. */
+    /** Nobody is signed in when a firm answers through its link. */
     private boolean ofFirm(@Nullable UUID person) {
         return person == null
                 || people.find(person).filter(it -> it.organisation() != null).isPresent();

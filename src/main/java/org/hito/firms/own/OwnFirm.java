@@ -2,10 +2,7 @@ package org.hito.firms.own;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.firms.need.Need;
 import org.hito.firms.need.RecordNeed;
-import org.hito.firms.need.RecordNeedForm;
-import org.hito.firms.question.FirmAsks;
 import org.hito.firms.question.FirmLinks;
 import org.hito.identity.People;
 import org.hito.initiative.Initiative;
@@ -15,14 +12,10 @@ import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.NotFound;
 import org.hito.workflow.engine.DeployedForms;
-import org.hito.command.SentForm;
-import org.hito.workflow.task.StartForms;
 import org.hito.workflow.task.TaskForms;
 import org.hito.workflow.task.Topic;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The firm for which the acting person signs in. For everybody else there is none. */
 @Component
@@ -33,33 +26,18 @@ public class OwnFirm {
     private final Glances glances;
     private final FirmLinks questions;
     private final OwnEncounters encounters;
-    private final FirmAsks asks;
     private final RecordNeed needs;
-    private final StartForms forms;
     private final TaskForms taskForms;
     private final DeployedForms deployed;
     private final JsonMapper json;
 
-    OwnFirm(
-            People people,
-            Organisations organisations,
-            Glances glances,
-            FirmLinks questions,
-            OwnEncounters encounters,
-            FirmAsks asks,
-            RecordNeed needs,
-            StartForms forms,
-            TaskForms taskForms,
-            DeployedForms deployed,
-            JsonMapper json) {
+    OwnFirm(People people, Organisations organisations, Glances glances, FirmLinks questions, OwnEncounters encounters, RecordNeed needs, TaskForms taskForms, DeployedForms deployed, JsonMapper json) {
         this.people = people;
         this.organisations = organisations;
         this.glances = glances;
         this.questions = questions;
         this.encounters = encounters;
-        this.asks = asks;
         this.needs = needs;
-        this.forms = forms;
         this.taskForms = taskForms;
         this.deployed = deployed;
         this.json = json;
@@ -69,7 +47,7 @@ public class OwnFirm {
         return organisations.known(id());
     }
 
-    private UUID id() {
+    UUID id() {
         UUID firm = people.current().organisation();
         if (firm == null) {
             throw new NotFound("problem.not-found");
@@ -108,24 +86,10 @@ public class OwnFirm {
                 .orElseThrow(() -> new NotFound("problem.initiative-not-found"));
     }
 
-    /** The form by which it says what it needs. */
-    public TaskForms.Handed need() {
+    /** The form in which the firm states a need. */
+    public TaskForms.Handed needForm() {
         return taskForms.again(
                 deployed.latest(RecordNeed.FORM), RecordNeed.OF_ITSELF, json.createObjectNode(), new Topic(null, null));
-    }
-
-    /** What a client sent, which may hold the data of the form and nothing else. */
-    @Transactional
-    public Need need(UUID initiative, SentForm sent) {
-        return need(initiative, forms.data(RecordNeed.FORM, sent));
-    }
-
-    @Transactional
-    public Need need(UUID initiative, ObjectNode sent) {
-        UUID known = initiative(initiative).id();
-        RecordNeedForm form =
-                forms.accept(need(), sent, null, RecordNeedForm.class).form();
-        return needs.keep(known, id(), form);
     }
 
     public FirmLinks.Opened question(UUID id) {
@@ -134,16 +98,5 @@ public class OwnFirm {
 
     public TaskForms.Handed handed(FirmLinks.Opened opened) {
         return questions.handed(opened);
-    }
-
-    /** What a client sent, which may hold the data of the form and nothing else. */
-    @Transactional
-    public void answer(UUID question, SentForm sent) {
-        answer(question, forms.data(asks.of(question(question).question()).form(), sent));
-    }
-
-    @Transactional
-    public void answer(UUID question, ObjectNode sent) {
-        questions.tell(question, id(), sent);
     }
 }

@@ -13,7 +13,6 @@ import org.hito.audit.TrailEntry;
 import org.hito.firms.need.Need;
 import org.hito.identity.SecretToken;
 import org.hito.initiative.Initiatives;
-import org.hito.initiative.TeamAccess;
 import org.hito.organisation.contact.Contact;
 import org.hito.organisation.contact.ContactMail;
 import org.hito.organisation.contact.ReachableContacts;
@@ -38,29 +37,17 @@ public class AskFirm {
     private final ContactMail mail;
     private final ActorRegister register;
     private final Initiatives initiatives;
-    private final TeamAccess team;
     private final FirmCalls calls;
     private final Trail trail;
     private final Moments moments;
     private final Clock clock;
 
-    AskFirm(
-            FirmQuestionTable table,
-            ReachableContacts contacts,
-            ContactMail mail,
-            ActorRegister register,
-            Initiatives initiatives,
-            TeamAccess team,
-            FirmCalls calls,
-            Trail trail,
-            Moments moments,
-            Clock clock) {
+    AskFirm(FirmQuestionTable table, ReachableContacts contacts, ContactMail mail, ActorRegister register, Initiatives initiatives, FirmCalls calls, Trail trail, Moments moments, Clock clock) {
         this.table = table;
         this.contacts = contacts;
         this.mail = mail;
         this.register = register;
         this.initiatives = initiatives;
-        this.team = team;
         this.calls = calls;
         this.trail = trail;
         this.moments = moments;
@@ -68,9 +55,7 @@ public class AskFirm {
     }
 
     /** What it needs; asked by the team, of a firm that the register of the initiative names. */
-    @Transactional
-    public FirmQuestion needs(UUID initiative, UUID firm) {
-        team.mustRecord(initiative);
+    FirmQuestion needs(UUID initiative, UUID firm) {
         Need.Firm asked = register.of(initiative).stream()
                 .filter(it -> it.organisation().equals(firm))
                 .findFirst()

@@ -3,20 +3,15 @@ package org.hito.firms.question;
 import org.hito.firms.need.RecordNeed;
 import org.hito.firms.need.RecordNeedForm;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
 import org.springframework.stereotype.Component;
-import tools.jackson.databind.node.ObjectNode;
 
 /** What a firm needs. */
 @Component
 class AskNeeds implements FirmAsk {
 
-    private final StartForms forms;
     private final RecordNeed record;
 
-    AskNeeds(StartForms forms, RecordNeed record) {
-        this.forms = forms;
+    AskNeeds(RecordNeed record) {
         this.record = record;
     }
 
@@ -36,9 +31,9 @@ class AskNeeds implements FirmAsk {
     }
 
     @Override
-    public void take(FirmQuestion question, TaskForms.Handed handed, ObjectNode sent) {
+    public void take(FirmQuestion question, FirmReply reply) {
         RecordNeedForm form =
-                forms.accept(handed, sent, null, RecordNeedForm.class).form();
+                reply.as(RecordNeedForm.class);
         record.keep(question.initiative(), question.firm().id(), form);
     }
 }

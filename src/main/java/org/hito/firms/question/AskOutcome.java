@@ -7,25 +7,20 @@ import org.hito.firms.need.Need;
 import org.hito.firms.need.Needs;
 import org.hito.initiative.Initiatives;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
-import tools.jackson.databind.node.ObjectNode;
 
 /** What the answer to its need brought a firm. */
 @Component
 class AskOutcome implements FirmAsk {
 
-    private final StartForms forms;
     private final Needs needs;
     private final RecordOutcome record;
     private final Initiatives initiatives;
     private final MessageSource messages;
 
-    AskOutcome(StartForms forms, Needs needs, RecordOutcome record, Initiatives initiatives, MessageSource messages) {
-        this.forms = forms;
+    AskOutcome(Needs needs, RecordOutcome record, Initiatives initiatives, MessageSource messages) {
         this.needs = needs;
         this.record = record;
         this.initiatives = initiatives;
@@ -71,10 +66,10 @@ class AskOutcome implements FirmAsk {
     }
 
     @Override
-    public void take(FirmQuestion question, TaskForms.Handed handed, ObjectNode sent) {
+    public void take(FirmQuestion question, FirmReply reply) {
         record.told(
                 need(question),
-                forms.accept(handed, sent, null, RecordOutcomeForm.class).form());
+                reply.as(RecordOutcomeForm.class));
     }
 
     private Need need(FirmQuestion question) {

@@ -7,9 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
 
 /** One thing that firms are asked: by which form, what they should know before, and what becomes of what they say. */
 public interface FirmAsk {
@@ -69,6 +67,6 @@ public interface FirmAsk {
         return false;
     }
 
-    /** Keeps what the firm says, in the transaction that counts its reply; refuses with everything that is wrong. */
-    void take(FirmQuestion question, TaskForms.Handed handed, ObjectNode sent);
+    /** Stores the firm's answers, in the transaction that counts its reply. */
+    void take(FirmQuestion question, FirmReply reply);
 }

@@ -18,6 +18,7 @@ import org.hito.platform.CurrentActor;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.engine.DeployedForms;
+import org.hito.workflow.task.FormSubmission;
 import org.hito.workflow.task.TaskForms;
 import org.hito.workflow.task.Topic;
 import org.springframework.stereotype.Component;
@@ -43,18 +44,9 @@ public class FirmLinks {
     private final CurrentActor currentActor;
     private final JsonMapper json;
     private final Clock clock;
+    private final FormSubmission submission;
 
-    FirmLinks(
-            FirmQuestionTable table,
-            FirmAsks asks,
-            FirmCalls calls,
-            Initiatives initiatives,
-            ReachableContacts contacts,
-            TaskForms taskForms,
-            DeployedForms deployed,
-            CurrentActor currentActor,
-            JsonMapper json,
-            Clock clock) {
+    FirmLinks(FirmQuestionTable table, FirmAsks asks, FirmCalls calls, Initiatives initiatives, ReachableContacts contacts, TaskForms taskForms, DeployedForms deployed, CurrentActor currentActor, JsonMapper json, Clock clock, FormSubmission submission) {
         this.table = table;
         this.asks = asks;
         this.calls = calls;
@@ -65,6 +57,7 @@ public class FirmLinks {
         this.currentActor = currentActor;
         this.json = json;
         this.clock = clock;
+        this.submission = submission;
     }
 
     /**
@@ -157,8 +150,8 @@ public class FirmLinks {
 
     /** The same by somebody of the firm who is signed in; nobody has to call any more. */
     @Transactional
-    public void tell(UUID id, UUID organisation, ObjectNode sent) {
-        calls.stop(tell(ofFirm(id, organisation), sent));
+    public void tellSignedIn(Opened opened, ObjectNode sent) {
+        calls.stop(tell(opened, sent));
     }
 
     private FirmQuestion tell(Opened opened, ObjectNode sent) {
@@ -166,7 +159,9 @@ public class FirmLinks {
         if (opened.answered() || opened.over() || !table.reply(question, clock.instant())) {
             throw StateMoved.slip("problem.outcome-told");
         }
-        asks.of(question).take(question, handed(opened), sent);
+        TaskForms.Handed form = handed(opened);
+        ObjectNode answers = submission.accept(form.schema(), sent, form.initial(), null).data();
+        asks.of(question).take(question, new FirmReply(answers, json));
         return question;
     }
 

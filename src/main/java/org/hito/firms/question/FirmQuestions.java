@@ -6,14 +6,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeClosed;
-import org.hito.initiative.TeamAccess;
 import org.hito.platform.NotFound;
-import org.hito.platform.StateMoved;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -25,23 +20,13 @@ public class FirmQuestions {
 
     private final FirmQuestionTable table;
     private final InitiativeAccess access;
-    private final TeamAccess team;
     private final FirmCalls calls;
-    private final Trail trail;
     private final Clock clock;
 
-    FirmQuestions(
-            FirmQuestionTable table,
-            InitiativeAccess access,
-            TeamAccess team,
-            FirmCalls calls,
-            Trail trail,
-            Clock clock) {
+    FirmQuestions(FirmQuestionTable table, InitiativeAccess access, FirmCalls calls, Clock clock) {
         this.table = table;
         this.access = access;
-        this.team = team;
         this.calls = calls;
-        this.trail = trail;
         this.clock = clock;
     }
 
@@ -61,23 +46,6 @@ public class FirmQuestions {
     /** The same for several tasks. */
     public List<FirmQuestion> ofTasks(Collection<UUID> ids) {
         return table.all(ids);
-    }
-
-    /** Its address opens nothing any more, and nobody calls. */
-    @Transactional
-    public void withdraw(UUID initiative, UUID id) {
-        team.mustRecord(initiative);
-        FirmQuestion it = table.find(id)
-                .filter(found -> found.initiative().equals(initiative))
-                .orElseThrow(FirmQuestions::unknown);
-        if (!table.close(id, clock.instant())) {
-            throw new StateMoved("problem.question-closed");
-        }
-        table.withdraw(id);
-        calls.stop(it);
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "business.question-withdrawn")
-                .with("question", id.toString())
-                .with("firm", it.firm().name()));
     }
 
     /** Its own task is done. */

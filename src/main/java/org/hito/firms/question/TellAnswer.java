@@ -8,12 +8,10 @@ import org.hito.firms.need.NeedAnswered;
 import org.hito.firms.need.Needs;
 import org.hito.firms.need.RecordNeed;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.TaskForms;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Whoever stated a need gets the answer by mail, and can say there what else it needs. Nobody is called for it. */
 @Component
@@ -70,7 +68,7 @@ class TellAnswer implements FirmAsk {
     }
 
     @Override
-    public void take(FirmQuestion question, TaskForms.Handed handed, ObjectNode sent) {
-        ask.take(question, handed, sent);
+    public void take(FirmQuestion question, FirmReply reply) {
+        ask.take(question, reply);
     }
 }

@@ -7,86 +7,103 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.firms.need.Need;
 import org.hito.firms.question.AskFirm;
 import org.hito.firms.question.Asked;
 import org.hito.firms.question.FirmAsk;
 import org.hito.firms.question.FirmQuestion;
 import org.hito.firms.question.FirmQuestions;
+import org.hito.firms.question.FirmReply;
 import org.hito.firms.service.Charge;
 import org.hito.firms.service.ChargeList;
 import org.hito.firms.service.ChargeSettled;
 import org.hito.firms.service.PromisePayment;
-import org.hito.firms.service.RecordPayment;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.web.Amounts;
 import org.hito.platform.web.Moments;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
 import org.springframework.context.MessageSource;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.stereotype.Component;
+import org.springframework.http.HttpStatus;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.databind.node.ObjectNode;
 
-/** A firm is reminded of what it owes, by mail or by a call, and says when it pays. */
-@Component
-public class RemindPayment implements FirmAsk {
+/**
+ * Reminds a firm of what it owes, by mail or by a task to call it. The firm replies with the date on which it will
+ * pay.
+ */
+@CommandRoute(
+        name = "remind-payment",
+        summary = "Remind a firm of a charge, by mail if a contact has consented and otherwise by a task to call",
+        page = "/charges/{id}/reminders",
+        operation = "reminder_remind",
+        status = HttpStatus.CREATED)
+public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, SubjectLoader<Charge>, FirmAsk {
 
     private static final FormPrefill BY_ITSELF = new FormPrefill(null, Map.of(), Map.of("reached", "=true"));
 
     private final ChargeList charges;
-    private final RecordPayment payment;
     private final PromisePayment promise;
     private final AskFirm ask;
     private final FirmQuestions questions;
-    private final StartForms forms;
     private final CommunityCalendar calendar;
     private final Amounts amounts;
     private final Moments moments;
     private final MessageSource messages;
+    private final TeamAccess team;
 
-    RemindPayment(
-            ChargeList charges,
-            RecordPayment payment,
-            PromisePayment promise,
-            AskFirm ask,
-            FirmQuestions questions,
-            StartForms forms,
-            CommunityCalendar calendar,
-            Amounts amounts,
-            Moments moments,
-            MessageSource messages) {
+    RemindPayment(ChargeList charges, PromisePayment promise, AskFirm ask, FirmQuestions questions, CommunityCalendar calendar, Amounts amounts, Moments moments, MessageSource messages, TeamAccess team) {
         this.charges = charges;
-        this.payment = payment;
         this.promise = promise;
         this.ask = ask;
         this.questions = questions;
-        this.forms = forms;
         this.calendar = calendar;
         this.amounts = amounts;
         this.moments = moments;
         this.messages = messages;
+        this.team = team;
     }
 
-    /** Once, until the firm has answered. */
-    @Transactional
-    public FirmQuestion remind(UUID id) {
-        Charge charge = charges.get(id);
-        payment.permission(charge)
-                .unless(charge.writtenOff(), () -> StateMoved.slip("problem.charge-written-off", charge.firm()))
-                .require();
-        questions.openOn(id).stream().findFirst().ifPresent(it -> {
+    /** Does not lock the charge, because a reminder does not change it. */
+    @Override
+    public Charge find(Target target) {
+        return charges.find(target);
+    }
+
+    @Override
+    public String page(Charge charge) {
+        return charges.page(charge);
+    }
+
+    @Override
+    public Permission permission(Charge charge) {
+        return team.permission(charge.initiative()).and(ChargeList.expected(charge));
+    }
+
+    /** A second reminder is possible only after the firm has answered the first. */
+    @Override
+    public FirmQuestion execute(Charge charge) {
+        questions.openOn(charge.id()).stream().findFirst().ifPresent(it -> {
             throw StateMoved.slip("problem.firm-reminded", charge.firm(), moments.day(it.askedAt()));
         });
         return ask(charge);
     }
 
-    /** Without anybody's doing; a letter that was not answered is followed by this one. */
+    @Override
+    public Redirect redirect(Charge charge, FirmQuestion reminder, Redirect standard) {
+        return standard.notice(reminder.byMail() ? "reminder.by-mail" : "reminder.by-call");
+    }
+
+    /** Sends an automatic reminder, which replaces an unanswered one. */
     @Transactional(propagation = Propagation.MANDATORY)
     void again(UUID id) {
         questions.droppedOn(id);
@@ -170,8 +187,8 @@ public class RemindPayment implements FirmAsk {
     }
 
     @Override
-    public void take(FirmQuestion question, TaskForms.Handed handed, ObjectNode sent) {
-        told(question, forms.accept(handed, sent, null, TellPaymentForm.class).form());
+    public void take(FirmQuestion question, FirmReply reply) {
+        told(question, reply.as(TellPaymentForm.class));
     }
 
     /** What the firm said, by itself or to whoever called. */

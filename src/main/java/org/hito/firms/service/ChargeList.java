@@ -4,21 +4,26 @@ import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.funding.ServiceIncome;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
 import org.hito.platform.past.Past;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** What firms owe and paid for services. Only the team and auditors read single charges; councils and advisers see totals. */
 @Component
-public class ChargeList implements ServiceIncome {
+public class ChargeList implements ServiceIncome, SubjectLoader<Charge> {
 
     /** All that is still to be paid. */
     public static final Set<ChargeStatus> OPEN = Set.of(ChargeStatus.OVERDUE, ChargeStatus.DUE);
@@ -47,11 +52,11 @@ public class ChargeList implements ServiceIncome {
     }
 
     public Charge get(UUID id) {
-        return past.there("service_delivery", id, () -> known(id));
+        return past.there("service_delivery", id, () -> visible(table.find(id)));
     }
 
-    private Charge known(UUID id) {
-        Charge charge = table.find(id).orElseThrow(() -> new NotFound(NOT_FOUND));
+    private Charge visible(Optional<Charge> found) {
+        Charge charge = found.orElseThrow(() -> new NotFound(NOT_FOUND));
         if (!access.readsConfidential(charge.initiative())) {
             throw new NotFound(NOT_FOUND);
         }
@@ -114,6 +119,41 @@ public class ChargeList implements ServiceIncome {
      */
     public List<Charge> due(List<LocalDate> firsts, List<LocalDate> lasts, int most) {
         return table.due(firsts, lasts, most);
+    }
+
+    @Override
+    public Charge find(Target target) {
+        return get(target.id(NOT_FOUND));
+    }
+
+    @Override
+    public Charge lock(Target target) {
+        return visible(table.locked(target.id(NOT_FOUND)));
+    }
+
+    @Override
+    public String page(Charge charge) {
+        return "/charges/" + charge.id();
+    }
+
+    @Override
+    public String title(Charge charge) {
+        return charge.firm();
+    }
+
+    @Override
+    public UUID initiative(Charge charge) {
+        return charge.initiative();
+    }
+
+    /** Denied once the charge is paid in full. */
+    static Permission unpaid(Charge charge) {
+        return Permission.granted().unless(charge.settled(), () -> StateMoved.slip("problem.charge-paid", charge.firm()));
+    }
+
+    /** Denied once the charge is paid in full or written off. */
+    public static Permission expected(Charge charge) {
+        return unpaid(charge).unless(charge.writtenOff(), () -> StateMoved.slip("problem.charge-written-off", charge.firm()));
     }
 
     private static ChargeTable.Filter seen(Filter filter) {

@@ -5,85 +5,71 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
 import org.hito.form.FieldError;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
-import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.core.annotation.Order;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An amount due that is wrong gets the right one, or another last day. It never comes to less than the firm has paid. One that
- * was written off is expected again.
+ * Corrects the amount or the due date of a charge, but never to less than the firm has paid. This also reverses a
+ * write-off.
  */
-@Component
-public class CorrectCharge extends StartForms.About<Charge> {
+@Order(2)
+@CommandRoute(
+        name = "correct-charge",
+        summary = "Correct the amount or the due date of a charge, with reasons",
+        page = "/charges/{id}/correction",
+        operation = "charge_correct",
+        may = "correct",
+        notice = "charge.corrected")
+@CommandForm(title = "charge.correct")
+public class CorrectCharge implements FormCommand<Charge, Charge> {
 
-    private static final String FORM = "correct-charge";
-
-    private final RecordPayment payment;
     private final ChargeList charges;
-    private final ChargeTable table;
     private final ChargeChangeTable changes;
     private final ServiceTrail trail;
     private final CurrentActor currentActor;
     private final Clock clock;
     private final JsonMapper json;
+    private final TeamAccess team;
 
-    CorrectCharge(
-            StartForms forms,
-            RecordPayment payment,
-            ChargeList charges,
-            ChargeTable table,
-            ChargeChangeTable changes,
-            ServiceTrail trail,
-            CurrentActor currentActor,
-            Clock clock,
-            JsonMapper json) {
-        super(forms);
-        this.payment = payment;
+    CorrectCharge(ChargeList charges, ChargeChangeTable changes, ServiceTrail trail, CurrentActor currentActor, Clock clock, JsonMapper json, TeamAccess team) {
         this.charges = charges;
-        this.table = table;
         this.changes = changes;
         this.trail = trail;
         this.currentActor = currentActor;
         this.clock = clock;
         this.json = json;
+        this.team = team;
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public Permission permission(Charge charge) {
+        return team.permission(charge.initiative());
     }
 
-    /** @param about what is due, by the id of its delivery */
     @Override
-    public FormPrefill prefill(@Nullable UUID about) {
-        Charge charge = payment.recorded(about);
+    public FormPrefill prefill(Charge charge) {
         ObjectNode data = json.createObjectNode()
                 .put("amount", charge.amount())
                 .put("payBy", charge.payBy().toString());
         return new FormPrefill(data, Map.of(), charge.currency());
     }
 
-    /** Leave to correct it, for whoever records payments. */
-    public Permission permission(Charge charge) {
-        return payment.records(charge);
-    }
-
     @Override
-    @Transactional
-    public Charge submitted(UUID id, ObjectNode sent) {
-        Charge charge = table.locked(payment.recorded(id).id()).orElseThrow();
-        CorrectChargeForm form = forms.accept(
-                        handed(id), sent, null, CorrectChargeForm.class, answers -> wrong(charge, answers))
-                .form();
+    public Charge execute(Charge charge, FormInput input) {
+        CorrectChargeForm form = input.validate(CorrectChargeForm.class, answers -> wrong(charge, answers));
+        UUID id = charge.id();
         if (form.amount().compareTo(charge.amount()) == 0
                 && form.payBy().equals(charge.payBy())
                 && !charge.writtenOff()) {

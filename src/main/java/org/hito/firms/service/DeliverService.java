@@ -10,6 +10,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.initiative.Initiative;
@@ -20,30 +23,43 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.web.Moments;
 import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.command.SentForm;
-import org.hito.workflow.task.StartForm;
-import org.hito.workflow.task.StartForms;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.http.HttpStatus;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The form with which the team of an initiative records that a firm was given one of its services. Deliveries to the same firm
- * come one after another, so that of two that ask at once only one passes.
+ * Records that a firm received a service. The firm is locked, so that only one of two concurrent free deliveries
+ * succeeds. The page is hand-written, because the user searches for the firm first.
  */
-@Component
-public class DeliverService implements StartForm {
+@CommandRoute(
+        name = "deliver-service",
+        summary = "Record that a firm received a service; a firm that the form does not offer is named by its id or tax id",
+        page = "/services/{id}/deliver",
+        api = "POST /api/service-deliveries",
+        operation = "delivery_deliver",
+        status = HttpStatus.CREATED,
+        customPage = true)
+@CommandForm(title = "delivery.deliver", subjectField = "service")
+public class DeliverService
+        implements FormCommand<DeliverService.Scope, ServiceDelivery>, SubjectLoader<DeliverService.Scope> {
 
-    private static final String FORM = "deliver-service";
+    /**
+     * The services that the form offers.
+     *
+     * @param service the only one, or null for all services of the initiatives
+     */
+    public record Scope(@Nullable ClusterService service, List<Initiative> initiatives) {}
 
-    private final StartForms forms;
     private final TeamAccess access;
     private final ServiceTable services;
     private final DeliveryTable deliveries;
@@ -60,24 +76,7 @@ public class DeliverService implements StartForm {
     private final Clock clock;
     private final JsonMapper json;
 
-    DeliverService(
-            StartForms forms,
-            TeamAccess access,
-            ServiceTable services,
-            DeliveryTable deliveries,
-            OverrideTable overrides,
-            OnceInAWindow window,
-            FirmChoice choice,
-            Participation participation,
-            PriceTerms terms,
-            Organisations organisations,
-            ServiceTrail trail,
-            CurrentActor currentActor,
-            CommunityCalendar calendar,
-            Moments moments,
-            Clock clock,
-            JsonMapper json) {
-        this.forms = forms;
+    DeliverService(TeamAccess access, ServiceTable services, DeliveryTable deliveries, OverrideTable overrides, OnceInAWindow window, FirmChoice choice, Participation participation, PriceTerms terms, Organisations organisations, ServiceTrail trail, CurrentActor currentActor, CommunityCalendar calendar, Moments moments, Clock clock, JsonMapper json) {
         this.access = access;
         this.services = services;
         this.deliveries = deliveries;
@@ -95,22 +94,44 @@ public class DeliverService implements StartForm {
         this.json = json;
     }
 
+    /** The form can be requested for a service, for an initiative, or for all of the user's initiatives. */
     @Override
-    public String formId() {
-        return FORM;
+    public Scope find(Target target) {
+        UUID id = target.hasId() ? target.id("problem.service-not-found") : null;
+        return Optional.ofNullable(id).flatMap(services::find).map(this::only).orElseGet(() -> new Scope(null, access.mine(id)));
     }
 
-    /** @param about an initiative, one of its services, or null for all of them */
+    /** On submit the id comes from the field {@code service}, so an unknown one is an error of that field. */
     @Override
-    public FormPrefill prefill(@Nullable UUID about) {
-        Optional<ClusterService> asked = about == null ? Optional.empty() : services.find(about);
-        asked.ifPresent(it -> access.mustSee(it.initiative(), "problem.service-not-found"));
-        List<Initiative> mine =
-                access.mine(asked.map(ClusterService::initiative).orElse(about));
-        List<ClusterService> offered = services
-                .offered(mine.stream().map(Initiative::id).toList())
-                .stream()
-                .filter(it -> asked.isEmpty() || it.id().equals(about))
+    public Scope lock(Target target) {
+        return Ids.find(target.text("id")).flatMap(services::find).map(this::only).orElseGet(() -> new Scope(null, access.mine(null)));
+    }
+
+    private Scope only(ClusterService service) {
+        access.mustSee(service.initiative(), "problem.service-not-found");
+        return new Scope(service, access.mine(service.initiative()));
+    }
+
+    @Override
+    public String page(Scope scope) {
+        return "/services";
+    }
+
+    @Override
+    public @Nullable UUID initiative(Scope scope) {
+        return scope.service() == null ? null : scope.service().initiative();
+    }
+
+    /** A scope contains only initiatives in which the user may record. */
+    @Override
+    public Permission permission(Scope scope) {
+        return Permission.granted();
+    }
+
+    @Override
+    public FormPrefill prefill(Scope scope) {
+        List<ClusterService> offered = services.offered(scope.initiatives().stream().map(Initiative::id).toList()).stream()
+                .filter(it -> scope.service() == null || it.id().equals(scope.service().id()))
                 .toList();
         if (offered.isEmpty()) {
             throw new StateMoved("problem.no-service-to-deliver");
@@ -120,7 +141,7 @@ public class DeliverService implements StartForm {
         if (firms.isEmpty()) {
             throw new StateMoved("problem.no-firm-to-serve");
         }
-        // programs send back what they were handed; on its page the firm is chosen before the form is shown
+        // API clients may send the initial data back. The page replaces the firm with the chosen one.
         ObjectNode data = json.createObjectNode()
                 .put("service", first.id().toString())
                 .put("firm", firms.get(0).value())
@@ -149,37 +170,19 @@ public class DeliverService implements StartForm {
         return service.free() ? Set.copyOf(window.served(service.line(), calendar.today())) : Set.of();
     }
 
-    /**
-     * The form as it is handed out to the acting person.
-     *
-     * @param firm id or tax id of the one that it is about; what is none of a firm is left aside
-     */
-    public TaskForms.Handed handed(@Nullable UUID about, @Nullable String firm) {
-        return handed(about, Optional.ofNullable(firm).flatMap(choice::named));
+    /** Narrows the form to the firm with this id or tax id. Any other value leaves the form as it is. */
+    public TaskForms.Handed forFirm(TaskForms.Handed form, @Nullable String firm) {
+        return Optional.ofNullable(firm).flatMap(choice::named).map(it -> form.choosing("firm", it)).orElse(form);
     }
 
-    private TaskForms.Handed handed(@Nullable UUID about, Optional<FormOption> firm) {
-        TaskForms.Handed handed = forms.handed(FORM, about);
-        return firm.map(it -> handed.choosing("firm", it)).orElse(handed);
-    }
-
-    @Transactional
-    public ServiceDelivery submitted(SentForm sent) {
-        return submitted(forms.data(FORM, sent));
-    }
-
-    @Transactional
-    public ServiceDelivery submitted(ObjectNode data) {
-        ObjectNode sent = data.deepCopy();
+    @Override
+    public ServiceDelivery execute(Scope scope, FormInput input) {
+        ObjectNode sent = input.raw().deepCopy();
         Optional<FormOption> named = choice.named(sent.path("firm").asString(""));
         named.ifPresent(it -> sent.put("firm", it.value()));
-        Optional<ClusterService> asked =
-                Ids.find(sent.path("service").asString("")).flatMap(services::find);
-        TaskForms.Handed handed = handed(asked.map(ClusterService::id).orElse(null), named);
-        UUID initiative = asked.map(ClusterService::initiative).orElse(null);
-        var filled = forms.accept(handed, sent, initiative, DeliverServiceForm.class, this::wrong);
-        DeliverServiceForm form = filled.form();
-        ClusterService service = asked.orElseThrow();
+        TaskForms.Handed variant = named.map(it -> input.form().choosing("firm", it)).orElse(input.form());
+        DeliverServiceForm form = input.validate(variant, sent, DeliverServiceForm.class, this::wrong);
+        ClusterService service = Objects.requireNonNull(scope.service());
         UUID firm = UUID.fromString(form.firm());
         if (!deliveries.lockFirm(firm)) {
             throw new NotFound("problem.actor-not-found");
@@ -206,8 +209,13 @@ public class DeliverService implements StartForm {
                 clock.instant(),
                 PriceTerms.of(service, form.day(), form.payBy()));
         deliveries.add(delivery);
-        trail.delivered(service, delivery, filled.evidence());
+        trail.delivered(service, delivery, input.evidence());
         return delivery;
+    }
+
+    @Override
+    public String location(ServiceDelivery delivery) {
+        return "/api/service-deliveries/" + delivery.id();
     }
 
     private List<FieldError> wrong(Answers answers) {

@@ -5,36 +5,36 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.core.annotation.Order;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * The form with which the team records that a firm paid a service, in part or whole, with the receipt. Never more than is due,
- * also where two record at once.
- */
-@Component
-public class RecordPayment extends StartForms.About<Charge> {
-
-    private static final String FORM = "record-payment";
+/** Records a full or partial payment for a service, with its receipt. Payments never exceed the amount due. */
+@Order(1)
+@CommandRoute(
+        name = "record-payment",
+        summary = "Record a full or partial payment, with its receipt",
+        page = "/charges/{id}/payments",
+        operation = "charge_pay",
+        may = "pay",
+        notice = "charge.paid.noted")
+@CommandForm(title = "charge.pay", lead = "charge.pay.lead")
+public class RecordPayment implements FormCommand<Charge, Charge> {
 
     private final TeamAccess access;
     private final ChargeList charges;
-    private final ChargeTable table;
     private final PaymentTable payments;
     private final ServiceTrail trail;
     private final ApplicationEventPublisher events;
@@ -43,22 +43,9 @@ public class RecordPayment extends StartForms.About<Charge> {
     private final Clock clock;
     private final JsonMapper json;
 
-    RecordPayment(
-            StartForms forms,
-            TeamAccess access,
-            ChargeList charges,
-            ChargeTable table,
-            PaymentTable payments,
-            ServiceTrail trail,
-            ApplicationEventPublisher events,
-            CurrentActor currentActor,
-            CommunityCalendar calendar,
-            Clock clock,
-            JsonMapper json) {
-        super(forms);
+    RecordPayment(TeamAccess access, ChargeList charges, PaymentTable payments, ServiceTrail trail, ApplicationEventPublisher events, CurrentActor currentActor, CommunityCalendar calendar, Clock clock, JsonMapper json) {
         this.access = access;
         this.charges = charges;
-        this.table = table;
         this.payments = payments;
         this.trail = trail;
         this.events = events;
@@ -69,14 +56,17 @@ public class RecordPayment extends StartForms.About<Charge> {
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public Permission permission(Charge charge) {
+        return access.permission(charge.initiative());
     }
 
-    /** @param about what is to be paid, by the id of its delivery */
     @Override
-    public FormPrefill prefill(@Nullable UUID about) {
-        Charge charge = recorded(about);
+    public Permission precondition(Charge charge) {
+        return ChargeList.unpaid(charge);
+    }
+
+    @Override
+    public FormPrefill prefill(Charge charge) {
         ObjectNode data = json.createObjectNode().put("day", calendar.today().toString());
         if (!charge.settled()) {
             data.put("amount", charge.left());
@@ -85,28 +75,9 @@ public class RecordPayment extends StartForms.About<Charge> {
     }
 
     @Override
-    public Permission permission(@Nullable UUID about) {
-        return permission(recorded(about));
-    }
-
-    public Permission permission(Charge charge) {
-        return records(charge).unless(charge.settled(), () -> StateMoved.slip("problem.charge-paid", charge.firm()));
-    }
-
-    /** The form for somebody who is about to fill it in. */
-    public TaskForms.Handed offered(UUID charge) {
-        return forms.offered(FORM, charge);
-    }
-
-    @Override
-    @Transactional
-    public Charge submitted(UUID id, ObjectNode sent) {
-        Charge seen = recorded(id);
-        var filled = forms.accept(
-                handed(id), sent, seen.initiative(), RecordPaymentForm.class, answers -> wrong(seen, answers));
-        RecordPaymentForm form = filled.form();
-        Charge charge = table.locked(id).orElseThrow();
-        permission(charge).require();
+    public Charge execute(Charge charge, FormInput input) {
+        RecordPaymentForm form = input.validate(RecordPaymentForm.class, answers -> wrong(charge, answers));
+        UUID id = charge.id();
         if (form.amount().compareTo(charge.left()) > 0) {
             throw new BeyondDue(charge);
         }
@@ -119,7 +90,7 @@ public class RecordPayment extends StartForms.About<Charge> {
                 currentActor.person(),
                 clock.instant());
         payments.add(payment);
-        trail.paid(charge, payment, filled.evidence());
+        trail.paid(charge, payment, input.evidence());
         Charge now = charges.get(id);
         if (now.settled()) {
             events.publishEvent(new ChargeSettled(id));
@@ -127,25 +98,10 @@ public class RecordPayment extends StartForms.About<Charge> {
         return now;
     }
 
-    /** A firm may pay ahead; what lies more than a year before the delivery is a slip of the pen. */
+    /** A firm may pay in advance, but a date more than a year before the delivery counts as a typing error. */
     private List<FieldError> wrong(Charge charge, Answers answers) {
         List<FieldError> errors = new ArrayList<>(answers.notAhead("day", calendar));
         errors.addAll(answers.notBefore("day", charge.day().minusYears(1)));
         return errors;
-    }
-
-    /** Leave for whoever records what becomes of it. */
-    Permission records(Charge charge) {
-        return access.permission(charge.initiative());
-    }
-
-    /** Whoever may not record it is told so before anything that was sent is looked at. */
-    Charge recorded(@Nullable UUID id) {
-        if (id == null) {
-            throw new NotFound(ChargeList.NOT_FOUND);
-        }
-        Charge charge = charges.get(id);
-        records(charge).require();
-        return charge;
     }
 }

@@ -1,40 +1,40 @@
 package org.hito.firms.service;
 
 import java.time.Clock;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
-import org.hito.initiative.Initiative;
+import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
+import org.hito.initiative.OwnInitiatives;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.Ids;
+import org.hito.platform.Permission;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.command.SentForm;
-import org.hito.workflow.task.StartForm;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
-import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.http.HttpStatus;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
-/** The form with which the team of an initiative puts a service into the catalogue. */
-@Component
-public class RegisterService implements StartForm {
+/** Adds a service of an initiative to the catalogue. */
+@CommandRoute(
+        name = "register-service",
+        summary = "Add a service to the catalogue",
+        page = "/initiatives/{id}/services/new",
+        api = "POST /api/services",
+        operation = "service_register",
+        status = HttpStatus.CREATED,
+        notice = "delivery.registered",
+        back = "/initiatives/{id}/services")
+@CommandForm(title = "delivery.register", lead = "delivery.register.lead", branching = true, subjectField = "initiative")
+public class RegisterService implements FormCommand<OwnInitiatives, ClusterService> {
 
-    private static final String FORM = "register-service";
-
-    private final StartForms forms;
     private final TeamAccess access;
     private final ServiceTable table;
     private final ServiceTrail trail;
     private final Clock clock;
     private final JsonMapper json;
 
-    RegisterService(
-            StartForms forms, TeamAccess access, ServiceTable table, ServiceTrail trail, Clock clock, JsonMapper json) {
-        this.forms = forms;
+    RegisterService(TeamAccess access, ServiceTable table, ServiceTrail trail, Clock clock, JsonMapper json) {
         this.access = access;
         this.table = table;
         this.trail = trail;
@@ -43,33 +43,20 @@ public class RegisterService implements StartForm {
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public Permission permission(OwnInitiatives initiatives) {
+        return access.permission(initiatives.first());
     }
 
     @Override
-    public FormPrefill prefill(@Nullable UUID about) {
-        List<Initiative> mine = access.mine(about);
+    public FormPrefill prefill(OwnInitiatives initiatives) {
         return new FormPrefill(
-                json.createObjectNode().put("initiative", mine.get(0).id().toString()),
-                Map.of("initiatives", TeamAccess.options(mine)));
+                json.createObjectNode().put("initiative", initiatives.first().id().toString()),
+                Map.of("initiatives", initiatives.options()));
     }
 
-    public TaskForms.Handed handed(@Nullable UUID initiative) {
-        return forms.handed(FORM, initiative);
-    }
-
-    @Transactional
-    public ClusterService submitted(SentForm sent) {
-        return submitted(forms.data(FORM, sent));
-    }
-
-    @Transactional
-    public ClusterService submitted(ObjectNode sent) {
-        Optional<UUID> named = Ids.find(sent.path("initiative").asString(""));
-        RegisterServiceForm form = forms.accept(
-                        handed(named.orElse(null)), sent, named.orElse(null), RegisterServiceForm.class)
-                .form();
+    @Override
+    public ClusterService execute(OwnInitiatives initiatives, FormInput input) {
+        RegisterServiceForm form = input.validate(RegisterServiceForm.class);
         UUID id = UUID.randomUUID();
         table.add(
                 id,
@@ -84,5 +71,15 @@ public class RegisterService implements StartForm {
         ClusterService made = table.find(id).orElseThrow();
         trail.registered(made);
         return made;
+    }
+
+    @Override
+    public Redirect redirect(OwnInitiatives initiatives, ClusterService service, Redirect standard) {
+        return standard.to("/services/" + service.id());
+    }
+
+    @Override
+    public String location(ClusterService service) {
+        return "/api/services/" + service.id();
     }
 }

@@ -6,6 +6,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.council.item.Successions;
@@ -15,7 +18,9 @@ import org.hito.council.rule.Outcome;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.web.Moments;
 import org.hito.workflow.task.Notices;
@@ -23,16 +28,23 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.dao.DuplicateKeyException;
-import org.springframework.stereotype.Component;
+import org.springframework.http.HttpStatus;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Asks the council of an initiative whether a firm may be given a free service of a line again, and keeps its answer: a strategic
- * item (Q28) with the reasons and the earlier delivery. The next delivery of that service to that firm makes use of a grant.
+ * Asks the council to allow that a firm receives a free service of the same line again, and stores the decision. The
+ * request is a strategic item (Q28). The next delivery of that service to that firm uses up a grant.
  */
-@Component
-public class RequestOverride {
+@CommandRoute(
+        name = "request-override",
+        summary = "Ask the council to allow that a firm receives a free service of the same line again",
+        page = "/services/{id}/overrides",
+        operation = "delivery_ask",
+        status = HttpStatus.CREATED,
+        notice = "delivery.override.asked",
+        errors = CommandRoute.Errors.NONE)
+public class RequestOverride implements InputCommand<ClusterService, SentOverride, ServiceOverride> {
 
     private static final List<String> TEAM = List.of("director", "professional");
 
@@ -82,9 +94,16 @@ public class RequestOverride {
         this.clock = clock;
     }
 
-    @Transactional
-    public ServiceOverride execute(ClusterService service, UUID firm, String grounds) {
-        access.mustRecord(service.initiative());
+    @Override
+    public Permission permission(ClusterService service) {
+        return access.permission(service.initiative());
+    }
+
+    @Override
+    public ServiceOverride execute(ClusterService service, SentOverride input, InputCheck check) {
+        UUID firm = Ids.find(check.text("firm", input.firm(), SentOverride.LONGEST_ID)).orElse(SentOverride.NOBODY);
+        String grounds = check.grounds(input.grounds());
+        check.validate();
         if (!deliveries.lockFirm(firm)) {
             throw new NotFound("problem.actor-not-found");
         }
@@ -111,6 +130,11 @@ public class RequestOverride {
         }
         trail.asked(service, earlier, item.toString(), grounds);
         return overrides.find(id).orElseThrow();
+    }
+
+    @Override
+    public String location(ServiceOverride override) {
+        return "/api/service-overrides/" + override.id();
     }
 
     /** The institution that benefits is the firm, so a seat of it is proposed for recusal. */

@@ -1,23 +1,21 @@
 package org.hito.firms.service;
 
-import java.time.Clock;
-import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.initiative.InitiativeList;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
-import org.hito.platform.StateMoved;
 import org.hito.platform.past.Past;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
 /** Services, deliveries and requests to the council of the initiatives that the acting person sees. */
 @Component
-public class Services {
+public class Services implements SubjectLoader<ClusterService> {
 
     private static final String SERVICE = "problem.service-not-found";
     private static final String DELIVERY = "problem.delivery-not-found";
@@ -28,26 +26,14 @@ public class Services {
     private final OverrideTable overrides;
     private final InitiativeList initiatives;
     private final TeamAccess access;
-    private final ServiceTrail trail;
-    private final Clock clock;
     private final Past past;
 
-    Services(
-            ServiceTable services,
-            DeliveryTable deliveries,
-            OverrideTable overrides,
-            InitiativeList initiatives,
-            TeamAccess access,
-            ServiceTrail trail,
-            Clock clock,
-            Past past) {
+    Services(ServiceTable services, DeliveryTable deliveries, OverrideTable overrides, InitiativeList initiatives, TeamAccess access, Past past) {
         this.services = services;
         this.deliveries = deliveries;
         this.overrides = overrides;
         this.initiatives = initiatives;
         this.access = access;
-        this.trail = trail;
-        this.clock = clock;
         this.past = past;
     }
 
@@ -120,23 +106,14 @@ public class Services {
         return overrides.ofService(service.id());
     }
 
-    /** Refuses whoever may not record anything about it. */
-    public void mustRecord(ClusterService service) {
-        access.mustRecord(service.initiative());
+    @Override
+    public ClusterService find(Target target) {
+        return get(target.id(SERVICE));
     }
 
-    /** No longer offered; what was given stays. */
-    @Transactional
-    public ClusterService retire(UUID id, String grounds) {
-        ClusterService service = get(id);
-        mustRecord(service);
-        if (!service.offered()) {
-            throw new StateMoved("problem.service-retired", service.name());
-        }
-        Instant now = clock.instant();
-        services.retire(id, now);
-        trail.retired(service, grounds, now);
-        return get(id);
+    @Override
+    public String page(ClusterService service) {
+        return "/services/" + service.id();
     }
 
     private List<UUID> seen(@Nullable UUID only) {

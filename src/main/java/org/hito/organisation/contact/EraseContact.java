@@ -6,17 +6,30 @@ import org.hito.admin.retention.Ground;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.identity.People;
+import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
-/** Who a contact is goes for good, wherever it stands: asked by the teams that see the contact, and by administrators. */
-@Component
-public class EraseContact {
+/** Erases a contact's personal data everywhere. The teams that see the contact and administrators may do so. */
+@CommandRoute(
+        name = "erase-contact",
+        summary = "Erase a contact's personal data; the fact that somebody consented stays verifiable",
+        page = "/contacts/{id}/erase",
+        operation = "contact_erase",
+        notice = "actor.contact.erased")
+public class EraseContact
+        implements ButtonCommand<EraseContact.Request, Contact>, SubjectLoader<EraseContact.Request> {
+
+    /** The contact, and the legal ground that the user chose on the page. */
+    public record Request(Contact contact, Ground ground) {}
 
     private final ContactTable table;
     private final Contacts contacts;
@@ -40,7 +53,7 @@ public class EraseContact {
         this.trail = trail;
     }
 
-    /** Auditors see what it would do. */
+    /** Auditors may see the preview too. */
     public Contact seen(UUID id) {
         return people.current().has(Role.AUDITOR) ? table.get(id) : mine(id);
     }
@@ -53,13 +66,35 @@ public class EraseContact {
         return people.current().has(Role.ADMINISTRATOR) || contacts.seen(organisations.known(contact.organisation()));
     }
 
-    @Transactional
-    public Contact execute(UUID id, Ground ground) {
-        Contact contact = mine(id);
-        if (contact.status() == Contact.Status.ERASED) {
-            throw StateMoved.slip("problem.contact-erased");
-        }
-        erasure.erase(ContactsToErase.KIND, id, ground);
+    @Override
+    public Request find(Target target) {
+        Ground ground = Ground.of(target.parameter("ground"));
+        return new Request(mine(target.id("problem.contact-not-found")), ground);
+    }
+
+    @Override
+    public String page(Request request) {
+        return pageAfter(request.contact());
+    }
+
+    /** Administrators and auditors return to the retention page instead of the register. */
+    public String pageAfter(Contact contact) {
+        PersonView reader = people.current();
+        return reader.has(Role.ADMINISTRATOR) || reader.has(Role.AUDITOR) ? "/retention" : "/actors/" + contact.organisation();
+    }
+
+    /** Users who may not erase the contact do not find it. */
+    @Override
+    public Permission permission(Request request) {
+        return Permission.granted()
+                .unless(request.contact().status() == Contact.Status.ERASED, () -> StateMoved.slip("problem.contact-erased"));
+    }
+
+    @Override
+    public Contact execute(Request request) {
+        Contact contact = request.contact();
+        UUID id = contact.id();
+        erasure.erase(ContactsToErase.KIND, id, request.ground());
         trail.record(TrailEntry.of(AuditStream.SYSTEM, "actor.contact-erased")
                 .with("contact", id.toString())
                 .with("organisation", contact.organisation().toString())

@@ -2,8 +2,9 @@ package org.hito.organisation.contact;
 
 import java.time.Instant;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
 import org.hito.identity.FirmAccounts;
 import org.hito.identity.FirmNames.Firm;
 import org.hito.identity.PasswordChange;
@@ -13,17 +14,23 @@ import org.hito.initiative.TeamRole;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.http.HttpStatus;
 
 /**
- * The director of an initiative gives a contact of one of its firms an account that shows what is the firm's own, and nothing else.
- * The link to it goes by mail; where none leaves, whoever invites hands it over.
+ * Gives a firm's contact an account that shows only the firm's own data. The link is sent by mail. If mail is off, the
+ * hand-written page shows it once instead.
  */
-@Component
-public class InviteContact {
+@CommandRoute(
+        name = "invite-contact",
+        summary = "Give a contact an account for the organisation's own data, or a new link to it",
+        page = "/contacts/{id}/invitation",
+        operation = "contact_invite",
+        status = HttpStatus.CREATED,
+        customPage = true)
+public class InviteContact implements ButtonCommand<Contact, InviteContact.Invitation> {
 
     /**
      * An invitation that can be taken up once.
@@ -33,31 +40,20 @@ public class InviteContact {
     public record Invitation(Contact contact, @Nullable String path, Instant expiresAt) {}
 
     private final ContactTable table;
-    private final Contacts contacts;
-    private final ContactAccounts ending;
     private final FirmAccounts accounts;
     private final Organisations organisations;
     private final InitiativeAccess access;
     private final ContactMail mail;
 
-    InviteContact(
-            ContactTable table,
-            Contacts contacts,
-            ContactAccounts ending,
-            FirmAccounts accounts,
-            Organisations organisations,
-            InitiativeAccess access,
-            ContactMail mail) {
+    InviteContact(ContactTable table, FirmAccounts accounts, Organisations organisations, InitiativeAccess access, ContactMail mail) {
         this.table = table;
-        this.contacts = contacts;
-        this.ending = ending;
         this.accounts = accounts;
         this.organisations = organisations;
         this.access = access;
         this.mail = mail;
     }
 
-    /** Whether the acting person may, for any contact of it. */
+    /** Whether the current user directs an initiative in which the organisation takes part. */
     public boolean invites(Organisation organisation) {
         return organisations.initiatives(organisation).stream().anyMatch(this::directs);
     }
@@ -66,10 +62,16 @@ public class InviteContact {
         return access.permission(initiative, TeamRole.DIRECTOR).isGranted();
     }
 
-    /** Whoever was invited before gets another link, also after the account was closed. */
-    @Transactional
-    public Invitation invite(UUID id) {
-        Contact contact = mine(id);
+    @Override
+    public Permission permission(Contact contact) {
+        return Permission.granted()
+                .unless(!invites(organisations.get(contact.organisation())), () -> new NotAllowed("problem.contact-invited-by-director"));
+    }
+
+    /** A contact who already has an account gets a new link, even if the account was closed. */
+    @Override
+    public Invitation execute(Contact contact) {
+        UUID id = contact.id();
         ContactPerson person = contact.person();
         if (person == null) {
             throw StateMoved.slip("problem.contact-withdrawn");
@@ -88,24 +90,5 @@ public class InviteContact {
             mail.write(contact, "actor.invitation", Map.of("firm", firm), link.path());
         }
         return new Invitation(table.get(id), mail.leaves() ? null : link.path(), link.expiresAt());
-    }
-
-    /** The person no longer gets in; the consent stays. */
-    @Transactional
-    public Contact end(UUID id) {
-        Contact contact = mine(id);
-        if (contact.account() == null) {
-            throw new StateMoved("problem.contact-without-account");
-        }
-        ending.end(contact);
-        return contact;
-    }
-
-    private Contact mine(UUID id) {
-        Organisation organisation = organisations.get(contacts.get(id).organisation());
-        if (!invites(organisation)) {
-            throw new NotAllowed("problem.contact-invited-by-director");
-        }
-        return Objects.requireNonNull(table.lock(id));
     }
 }

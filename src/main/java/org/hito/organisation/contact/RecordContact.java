@@ -1,53 +1,70 @@
 package org.hito.organisation.contact;
 
+import java.time.Clock;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.UUID;
+import org.hito.audit.SealedValues;
+import org.hito.audit.Trail;
+import org.hito.command.CommandRoute;
+import org.hito.identity.People;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.Organisations;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.command.SentForm;
-import org.hito.workflow.task.StartForm;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.stereotype.Component;
+import org.springframework.http.HttpStatus;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
-/** The form that records a contact; it shows the text that the person agreed to, in the version of today. */
-@Component
-public class RecordContact implements StartForm {
+/** Records a contact person and their consent. The form shows the current version of the consent text. */
+@CommandRoute(
+        name = "record-contact",
+        summary = "Record a contact person with their consent",
+        page = "/actors/{id}/contacts/new",
+        api = "POST /api/actors/{id}/contacts",
+        operation = "contact_record",
+        status = HttpStatus.CREATED,
+        notice = "actor.contact.recorded",
+        back = "/actors/{id}/contacts")
+@CommandForm(title = "actor.contact.new", button = "actor.contact.do")
+public class RecordContact implements FormCommand<Organisation, Contact> {
 
-    private static final String FORM = "record-contact";
-
-    private final StartForms forms;
     private final Contacts contacts;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
     private final JsonMapper json;
+    private final ContactTable table;
+    private final Organisations organisations;
+    private final People people;
+    private final Trail trail;
+    private final Clock clock;
 
-    RecordContact(
-            StartForms forms, Contacts contacts, CommunityCalendar calendar, MessageSource texts, JsonMapper json) {
-        this.forms = forms;
+    RecordContact(Contacts contacts, CommunityCalendar calendar, MessageSource texts, JsonMapper json, ContactTable table, Organisations organisations, People people, Trail trail, Clock clock) {
         this.contacts = contacts;
         this.calendar = calendar;
         this.texts = texts;
         this.json = json;
+        this.table = table;
+        this.organisations = organisations;
+        this.people = people;
+        this.trail = trail;
+        this.clock = clock;
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public Permission permission(Organisation organisation) {
+        return contacts.permission(organisation);
     }
 
-    /** @param organisation whose contact it is */
     @Override
-    public FormPrefill prefill(@Nullable UUID organisation) {
-        if (organisation == null) {
-            throw new NotFound("problem.actor-not-found");
-        }
-        contacts.mustSee(organisation);
+    public FormPrefill prefill(Organisation organisation) {
         return FormPrefill.of(json.createObjectNode()
                 .put(
                         "consentText",
@@ -55,23 +72,46 @@ public class RecordContact implements StartForm {
                                 "actor.consent." + Contact.CURRENT_TEXT, null, LocaleContextHolder.getLocale())));
     }
 
-    public TaskForms.Handed handed(UUID organisation) {
-        return forms.handed(FORM, organisation);
-    }
-
-    /** What a client sent, which may hold the data of the form and nothing else. */
-    public Contact submitted(UUID organisation, SentForm sent) {
-        contacts.mustSee(organisation);
-        return submitted(organisation, forms.data(FORM, sent));
-    }
-
-    public Contact submitted(UUID organisation, ObjectNode sent) {
-        var filled = forms.accept(
-                handed(organisation),
-                sent,
+    @Override
+    public Contact execute(Organisation subject, FormInput input) {
+        RecordContactForm form = input.validate(RecordContactForm.class, answers -> answers.notAhead("consentedOn", calendar));
+        UUID organisation = subject.id();
+        if (organisations.mergedInto(organisation).isPresent()) {
+            throw StateMoved.slip(
+                    "problem.merged-already", subject.name());
+        }
+        Map<String, @Nullable String> values = new LinkedHashMap<>();
+        values.put("name", form.name().strip());
+        values.put("position", form.position());
+        values.put("mail", form.mail().strip());
+        values.put("phone", form.phone());
+        SealedValues sealed = SealedValues.of(values);
+        Contact contact = new Contact(
+                UUID.randomUUID(),
+                organisation,
                 null,
-                RecordContactForm.class,
-                answers -> answers.notAhead("consentedOn", calendar));
-        return contacts.record(organisation, filled.form());
+                form.purpose(),
+                Contact.CURRENT_TEXT,
+                form.obtained(),
+                form.consentedOn(),
+                people.current().id(),
+                clock.instant(),
+                sealed.commitment(),
+                null,
+                null,
+                null);
+        table.add(contact, sealed);
+        trail.record(contacts.entry("actor.contact-recorded", contact)
+                .with("purpose", contact.purpose().name())
+                .with("textVersion", contact.textVersion())
+                .with("obtained", contact.obtained().name())
+                .with("consentedOn", contact.consentedOn().toString())
+                .with("commitment", contact.commitment()));
+        return table.get(contact.id());
+    }
+
+    @Override
+    public String location(Contact contact) {
+        return "/api/contacts/" + contact.id();
     }
 }

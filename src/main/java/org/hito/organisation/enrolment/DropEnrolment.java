@@ -4,6 +4,12 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.Redirect;
+import org.hito.command.SentGrounds;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.rule.Outcome;
@@ -11,17 +17,24 @@ import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.InitiativeWithdrawn;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.engine.Processes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
-import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** A request is taken back, a firm that takes part leaves, or both go with their initiative. */
-@Component
-public class DropEnrolment {
+/**
+ * Withdraws a request, or lets an enrolled firm leave. Enrolments also end when their initiative is withdrawn or
+ * rejected.
+ */
+@CommandRoute(
+        name = "drop-enrolment",
+        summary = "Withdraw an undecided request, or let an enrolled firm leave",
+        page = "/enrolments/{id}/drop",
+        operation = "enrolment_drop")
+public class DropEnrolment implements InputCommand<Enrolment, SentGrounds, None> {
 
     private final EnrolmentTable table;
     private final Enrolments enrolments;
@@ -48,15 +61,29 @@ public class DropEnrolment {
         this.clock = clock;
     }
 
-    @Transactional
-    public void execute(UUID id, String grounds) {
-        enrolments.mustPropose(enrolments.visible(id).initiative());
-        Enrolment enrolment = table.lock(id);
-        if (!enrolment.living()) {
-            throw new StateMoved("problem.enrolment-over");
-        }
-        initiatives.mustBeAtWork(enrolment.initiative());
+    @Override
+    public Permission permission(Enrolment enrolment) {
+        return enrolments.permission(enrolment.initiative());
+    }
+
+    @Override
+    public Permission precondition(Enrolment enrolment) {
+        return Permission.granted()
+                .unless(!enrolment.living(), () -> new StateMoved("problem.enrolment-over"))
+                .and(initiatives.status(enrolment.initiative()).work());
+    }
+
+    @Override
+    public None execute(Enrolment enrolment, SentGrounds input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        check.validate();
         end(enrolment, currentActor.person(), grounds);
+        return None.NONE;
+    }
+
+    @Override
+    public Redirect redirect(Enrolment before, None result, Redirect standard) {
+        return standard.notice(before.open() ? "actor.enrolment.dropped" : "actor.enrolment.left");
     }
 
     @EventListener

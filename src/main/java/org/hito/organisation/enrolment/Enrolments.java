@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
@@ -13,12 +15,13 @@ import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.past.Past;
 import org.springframework.stereotype.Component;
 
 /** Reads enrolments. They are seen with their initiative; its director and its professional propose firms. */
 @Component
-public class Enrolments {
+public class Enrolments implements SubjectLoader<Enrolment> {
 
     private final EnrolmentTable table;
     private final Initiatives initiatives;
@@ -48,11 +51,10 @@ public class Enrolments {
     }
 
     public Enrolment visible(UUID id) {
-        return past.there("enrolment", id, () -> seen(id));
+        return past.there("enrolment", id, () -> seen(table.get(id)));
     }
 
-    private Enrolment seen(UUID id) {
-        Enrolment enrolment = table.get(id);
+    private Enrolment seen(Enrolment enrolment) {
         if (!access.seesMoreThanName(initiatives.get(enrolment.initiative()))) {
             throw new NotFound("problem.enrolment-not-found");
         }
@@ -89,16 +91,25 @@ public class Enrolments {
                 .toList();
     }
 
-    public boolean proposes(UUID initiative) {
+    /** The director and the professional propose and drop firms. */
+    Permission permission(UUID initiative) {
         UUID person = people.current().id();
-        return team.of(initiative).stream()
-                .anyMatch(it -> it.person().equals(person) && it.role() != TeamRole.SECRETARY);
+        boolean proposes = team.of(initiative).stream().anyMatch(it -> it.person().equals(person) && it.role() != TeamRole.SECRETARY);
+        return Permission.granted().unless(!proposes, () -> new NotAllowed("problem.enrolment-not-proposing"));
     }
 
-    public void mustPropose(UUID initiative) {
-        access.visible(initiative);
-        if (!proposes(initiative)) {
-            throw new NotAllowed("problem.enrolment-not-proposing");
-        }
+    @Override
+    public Enrolment find(Target target) {
+        return visible(target.id("problem.enrolment-not-found"));
+    }
+
+    @Override
+    public Enrolment lock(Target target) {
+        return seen(table.lock(target.id("problem.enrolment-not-found")));
+    }
+
+    @Override
+    public String page(Enrolment enrolment) {
+        return "/initiatives/" + enrolment.initiative() + "/enrolments";
     }
 }

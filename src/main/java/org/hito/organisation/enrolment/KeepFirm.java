@@ -2,7 +2,11 @@ package org.hito.organisation.enrolment;
 
 import java.time.Clock;
 import java.time.Instant;
-import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.SentGrounds;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
@@ -10,12 +14,17 @@ import org.hito.initiative.TeamRole;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
-/** The director lets a firm go on taking part that came in before the rules were asked and that they speak against. */
-@Component
-public class KeepFirm {
+/** Lets the director keep a firm that joined before eligibility was checked and does not meet the rules. */
+@CommandRoute(
+        name = "keep-firm",
+        summary = "Keep a firm that joined before eligibility was checked; for the director",
+        page = "/enrolments/{id}/keep",
+        operation = "enrolment_keep",
+        may = "keep",
+        notice = "actor.enrolment.kept",
+        errors = CommandRoute.Errors.NONE)
+public class KeepFirm implements InputCommand<Enrolment, SentGrounds, None> {
 
     private final EnrolmentTable table;
     private final EnrolmentTrail trail;
@@ -39,8 +48,14 @@ public class KeepFirm {
         this.clock = clock;
     }
 
-    /** For whoever sees it. */
+    /** Invalid input is reported first, so all conditions are in the precondition. */
+    @Override
     public Permission permission(Enrolment enrolment) {
+        return Permission.granted();
+    }
+
+    @Override
+    public Permission precondition(Enrolment enrolment) {
         if (enrolment.status() != EnrolmentStatus.TO_DECIDE) {
             return Permission.granted().unless(true, () -> new StateMoved("problem.enrolment-over"));
         }
@@ -50,12 +65,13 @@ public class KeepFirm {
                 : Permission.granted().unless(true, () -> access.notYourPart(initiative.id(), TeamRole.DIRECTOR));
     }
 
-    @Transactional
-    public void execute(UUID id, String grounds) {
-        Enrolment enrolment = table.lock(id);
-        permission(enrolment).require();
+    @Override
+    public None execute(Enrolment enrolment, SentGrounds input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        check.validate();
         Instant now = clock.instant();
-        table.end(id, EnrolmentStatus.ENROLLED, currentActor.person(), now, grounds);
+        table.end(enrolment.id(), EnrolmentStatus.ENROLLED, currentActor.person(), now, grounds);
         trail.kept(enrolment, currentActor.person(), now, grounds);
+        return None.NONE;
     }
 }

@@ -3,21 +3,48 @@ package org.hito.organisation.enrolment;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
+import org.hito.command.Target;
+import org.hito.form.FieldError;
 import org.hito.identity.People;
-import org.hito.initiative.Initiatives;
-import org.hito.organisation.register.ChainLink;
+import org.hito.initiative.Initiative;
+import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.Organisations;
+import org.hito.organisation.register.TaxIdRule;
+import org.hito.platform.Ids;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.hito.platform.TaxId;
 import org.hito.workflow.engine.Processes;
-import org.jspecify.annotations.Nullable;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.dao.DuplicateKeyException;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.http.HttpStatus;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
-/** Proposes a firm of the register for an initiative. The id of the request is the business key of {@code firm-enrolment}. */
-@Component
-public class RequestEnrolment {
+/**
+ * Proposes a firm of the register for an initiative. The id of the request is the business key of the process {@code
+ * firm-enrolment}.
+ */
+@CommandRoute(
+        name = "request-enrolment",
+        summary = "Propose a firm for an initiative; the response says whether it is eligible, and if so the director gets a task",
+        page = "/initiatives/{id}/enrolments/new",
+        api = "POST /api/initiatives/{id}/enrolments",
+        operation = "enrolment_request",
+        status = HttpStatus.CREATED,
+        back = "/initiatives/{id}/enrolments")
+@CommandForm(title = "actor.enrolment.new")
+public class RequestEnrolment implements FormCommand<Initiative, Enrolment> {
 
     static final String PROCESS = "firm-enrolment";
 
@@ -25,41 +52,65 @@ public class RequestEnrolment {
     private final AdmissionTable admissions;
     private final Enrolments enrolments;
     private final EnrolmentTrail trail;
-    private final Initiatives initiatives;
     private final Processes processes;
     private final People people;
     private final Clock clock;
+    private final EnrolmentCandidates candidates;
+    private final Organisations organisations;
+    private final JsonMapper json;
 
-    RequestEnrolment(
-            EnrolmentTable table,
-            AdmissionTable admissions,
-            Enrolments enrolments,
-            EnrolmentTrail trail,
-            Initiatives initiatives,
-            Processes processes,
-            People people,
-            Clock clock) {
+    RequestEnrolment(EnrolmentTable table, AdmissionTable admissions, Enrolments enrolments, EnrolmentTrail trail, Processes processes, People people, Clock clock, EnrolmentCandidates candidates, Organisations organisations, JsonMapper json) {
         this.table = table;
         this.admissions = admissions;
         this.enrolments = enrolments;
         this.trail = trail;
-        this.initiatives = initiatives;
         this.processes = processes;
         this.people = people;
         this.clock = clock;
+        this.candidates = candidates;
+        this.organisations = organisations;
+        this.json = json;
     }
 
-    @Transactional
-    public UUID execute(UUID initiative, Organisation firm, ChainLink chainLink, @Nullable String why) {
-        enrolments.mustPropose(initiative);
-        initiatives.mustBeAtWork(initiative);
+    @Override
+    public Permission permission(Initiative initiative) {
+        return enrolments.permission(initiative.id());
+    }
+
+    /** Starts with a firm that could be proposed. */
+    @Override
+    public FormPrefill prefill(Initiative initiative) {
+        ObjectNode data = json.createObjectNode();
+        candidates.first(initiative.id()).ifPresent(firm -> fill(data, firm));
+        return FormPrefill.of(data);
+    }
+
+    /** The page is blank unless the link came from a firm's page. */
+    @Override
+    public TaskForms.Handed preselect(TaskForms.Handed form, Initiative initiative, Target target) {
+        String actor = target.parameter("actor");
+        ObjectNode data = json.createObjectNode();
+        if (actor == null) {
+            return form.knowing(data);
+        }
+        Organisation firm = organisations.get(Ids.of(actor, "problem.actor-not-found"));
+        fill(data, firm);
+        return form.about(firm.id(), data);
+    }
+
+    @Override
+    public Enrolment execute(Initiative subject, FormInput input) {
+        RequestEnrolmentForm form = input.validate(RequestEnrolmentForm.class, this::noFirm);
+        subject.status().work().require();
+        UUID initiative = subject.id();
+        Organisation firm = firm(form.taxId()).orElseThrow();
         Enrolment made = new Enrolment(
                 UUID.randomUUID(),
                 initiative,
                 firm.id(),
                 firm.name(),
-                chainLink,
-                why,
+                form.chainLink(),
+                form.why(),
                 people.current().id(),
                 clock.instant(),
                 EnrolmentStatus.REQUESTED,
@@ -78,6 +129,45 @@ public class RequestEnrolment {
         }
         trail.requested(made);
         processes.start(PROCESS, made.id().toString(), Map.of("initiativeId", initiative.toString()));
-        return made.id();
+        return table.get(made.id());
+    }
+
+    @Override
+    public Redirect redirect(Initiative initiative, Enrolment enrolment, Redirect standard) {
+        return enrolment.open()
+                ? standard.notice("actor.enrolment.requested", "good")
+                : standard.notice("actor.enrolment.not-eligible", "warm");
+    }
+
+    @Override
+    public String location(Enrolment enrolment) {
+        return "/api/enrolments/" + enrolment.id();
+    }
+
+    private List<FieldError> noFirm(Answers answers) {
+        return answers
+                .text("taxId")
+                .flatMap(typed -> TaxIdRule.wrong(typed)
+                        .or(() -> firm(typed).isPresent()
+                                ? Optional.empty()
+                                : Optional.of(new FieldError("taxId", "option", Map.of("kind", "unregistered")))))
+                .stream()
+                .toList();
+    }
+
+    private Optional<Organisation> firm(String taxId) {
+        return TaxId.read(taxId)
+                .map(TaxId.Typed::taxId)
+                .flatMap(organisations::byTaxId)
+                .filter(it -> it.kind() == ActorKind.FIRM);
+    }
+
+    private static void fill(ObjectNode data, Organisation firm) {
+        if (firm.taxId() != null) {
+            data.put("taxId", firm.taxId().toString());
+        }
+        if (!firm.chainLinks().isEmpty()) {
+            data.put("chainLink", firm.chainLinks().get(0).name());
+        }
     }
 }

@@ -40,7 +40,6 @@ public class MergeActors {
     @Transactional
     public Organisation execute(
             UUID survivorId, UUID mergedId, Set<MergeField> taken, @Nullable UUID primary, String grounds) {
-        organisations.mustBeKept();
         if (survivorId.equals(mergedId)) {
             throw new BadInput("problem.merge-itself");
         }

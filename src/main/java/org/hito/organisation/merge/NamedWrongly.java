@@ -66,6 +66,7 @@ public class NamedWrongly {
         } else if (right.filter(wrong::equals).isEmpty()) {
             boolean stays = name.elsewhere() || kept.in(initiative, wrong);
             if (stays && own && right.isPresent()) {
+                organisations.mustBeKept();
                 merge.execute(right.get(), wrong, Set.of(), null, grounds);
             } else if (!stays) {
                 leave(initiative, wrong, grounds);

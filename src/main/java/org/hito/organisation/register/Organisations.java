@@ -12,6 +12,8 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.form.FormOption;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -25,6 +27,7 @@ import org.hito.platform.Cursor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
+import org.hito.platform.Permission;
 import org.hito.platform.TaxId;
 import org.hito.platform.past.Past;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +40,7 @@ import org.springframework.transaction.annotation.Transactional;
  * bodies read it. Which initiatives an organisation takes part in is told of those only that the reader sees.
  */
 @Component
-public class Organisations {
+public class Organisations implements SubjectLoader<Organisation> {
 
     private static final Set<Role> KEEPERS = EnumSet.of(Role.DIRECTOR, Role.PROFESSIONAL);
     private static final Set<Role> READERS = EnumSet.of(Role.DIRECTOR, Role.PROFESSIONAL, Role.SECRETARY, Role.AUDITOR);
@@ -78,14 +81,29 @@ public class Organisations {
         this.past = past;
     }
 
-    public boolean kept() {
-        return KEEPERS.stream().anyMatch(people.current()::has);
+    /** Whether the current user may change the register. */
+    public Permission permission() {
+        return Permission.granted()
+                .unless(KEEPERS.stream().noneMatch(people.current()::has), () -> new NotAllowed("problem.actor-register-not-kept"));
     }
 
     public void mustBeKept() {
-        if (!kept()) {
-            throw new NotAllowed("problem.actor-register-not-kept");
-        }
+        permission().require();
+    }
+
+    @Override
+    public Organisation find(Target target) {
+        return get(target.id("problem.actor-not-found"));
+    }
+
+    @Override
+    public String page(Organisation organisation) {
+        return "/actors/" + organisation.id();
+    }
+
+    @Override
+    public String title(Organisation organisation) {
+        return organisation.name();
     }
 
     /** An initiative that the reader does not see has no actors. */

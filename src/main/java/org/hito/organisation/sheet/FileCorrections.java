@@ -19,7 +19,6 @@ import org.hito.platform.TaxId;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Lines that say something else of a registered organisation than the register does: shown field by field, and taken over as far as
@@ -75,9 +74,7 @@ public class FileCorrections {
     }
 
     /** @param taken null for everything that the file says */
-    @Transactional
-    public ActorImport take(UUID id, @Nullable List<Taken> taken) {
-        imports.get(id);
+    ActorImport take(UUID id, @Nullable List<Taken> taken) {
         register.lock();
         table.lock(id);
         Map<Integer, Taken> asked = taken == null

@@ -8,9 +8,10 @@ import java.util.UUID;
 import org.hito.document.sheet.Sheet;
 import org.hito.document.sheet.SheetReader;
 import org.hito.identity.People;
-import org.hito.organisation.register.KeepActors;
 import org.hito.organisation.register.Organisations;
+import org.hito.organisation.register.RegisterOrganisation;
 import org.hito.platform.Sha256;
+import org.hito.workflow.task.FormCommands;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -24,7 +25,6 @@ public class ReadActorFile {
     private final SheetWords words;
     private final BroughtFiles files;
     private final ImportProgress progress;
-    private final KeepActors keep;
     private final Organisations organisations;
     private final KnownLines known;
     private final FoundCorrections corrections;
@@ -33,26 +33,13 @@ public class ReadActorFile {
     private final People people;
     private final Clock clock;
     private final JsonMapper json;
+    private final FormCommands commands;
 
-    ReadActorFile(
-            SheetReader reader,
-            SheetWords words,
-            BroughtFiles files,
-            ImportProgress progress,
-            KeepActors keep,
-            Organisations organisations,
-            KnownLines known,
-            FoundCorrections corrections,
-            Clashes clashes,
-            ImportTable table,
-            People people,
-            Clock clock,
-            JsonMapper json) {
+    ReadActorFile(SheetReader reader, SheetWords words, BroughtFiles files, ImportProgress progress, Organisations organisations, KnownLines known, FoundCorrections corrections, Clashes clashes, ImportTable table, People people, Clock clock, JsonMapper json, FormCommands commands) {
         this.reader = reader;
         this.words = words;
         this.files = files;
         this.progress = progress;
-        this.keep = keep;
         this.organisations = organisations;
         this.known = known;
         this.corrections = corrections;
@@ -61,6 +48,7 @@ public class ReadActorFile {
         this.people = people;
         this.clock = clock;
         this.json = json;
+        this.commands = commands;
     }
 
     /** @throws ColumnsUnclear where neither the file nor what is told of it says enough */
@@ -117,7 +105,7 @@ public class ReadActorFile {
 
     /** All lines but those that say what the register says already. */
     private List<ImportLine> judged(Sheet sheet, Columns columns, ImportProgress.Running running) {
-        LineCheck check = new LineCheck(keep.handed().schema(), columns, words, json);
+        LineCheck check = new LineCheck(commands.form(RegisterOrganisation.class, null).schema(), columns, words, json);
         Set<Integer> unchanged = known.of(sheet.lines(), columns);
         List<ImportLine> checked = new ArrayList<>();
         running.each(sheet.lines(), some -> some.stream()

@@ -1,33 +1,22 @@
 package org.hito.firms.deal.web;
 
-import java.net.URI;
 import java.util.UUID;
-import org.hito.firms.deal.AgreeContact;
 import org.hito.firms.deal.AgreedContact;
 import org.hito.firms.deal.Deal;
 import org.hito.firms.deal.Deals;
 import org.hito.firms.deal.EncounterResults;
-import org.hito.firms.deal.RecordDeal;
 import org.hito.firms.deal.ResultsBy;
-import org.hito.firms.encounter.ConveneEncounter;
 import org.hito.firms.encounter.Encounter;
 import org.hito.firms.encounter.Encounters;
 import org.hito.firms.encounter.Meeting;
-import org.hito.firms.encounter.PlanMeetings;
 import org.hito.platform.Constants;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.command.SentForm;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Encounters and what came of them, for programs. */
@@ -35,27 +24,12 @@ import org.springframework.web.bind.annotation.RestController;
 class EncounterApi {
 
     private final Encounters encounters;
-    private final ConveneEncounter convene;
-    private final PlanMeetings plan;
     private final Deals deals;
-    private final RecordDeal record;
-    private final AgreeContact agree;
     private final EncounterResults results;
 
-    EncounterApi(
-            Encounters encounters,
-            ConveneEncounter convene,
-            PlanMeetings plan,
-            Deals deals,
-            RecordDeal record,
-            AgreeContact agree,
-            EncounterResults results) {
+    EncounterApi(Encounters encounters, Deals deals, EncounterResults results) {
         this.encounters = encounters;
-        this.convene = convene;
-        this.plan = plan;
         this.deals = deals;
-        this.record = record;
-        this.agree = agree;
         this.results = results;
     }
 
@@ -66,14 +40,6 @@ class EncounterApi {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         return PageOf.of(encounters.of(Ids.ofInitiative(id)), after, PageLimit.of(limit), Encounter::id);
-    }
-
-    /** By the form {@code convene-encounter}; the firms are invited. */
-    @PostMapping("/api/initiatives/{id}/encounters")
-    ResponseEntity<Encounter> convene(@PathVariable String id, @RequestBody SentForm sent) {
-        Encounter made = convene.submitted(Ids.ofInitiative(id), sent);
-        return ResponseEntity.created(URI.create("/api/encounters/" + made.id()))
-                .body(made);
     }
 
     /** What all of them brought, {@code by} YEAR, ENCOUNTER or FIRM. */
@@ -98,23 +64,10 @@ class EncounterApi {
         return new PageOf<>(encounters.meetings(encounters.get(of(id)).id()), null);
     }
 
-    /** By the form {@code plan-meetings}; takes the place of those before. */
-    @PostMapping("/api/encounters/{id}/meetings")
-    PageOf<Meeting> plan(@PathVariable String id, @RequestBody SentForm sent) {
-        return new PageOf<>(plan.submitted(of(id), sent), null);
-    }
-
     /** In the order in which they were told. */
     @GetMapping("/api/encounters/{id}/contacts")
     PageOf<AgreedContact> contacts(@PathVariable String id) {
         return new PageOf<>(deals.contacts(of(id)), null);
-    }
-
-    /** By the form {@code agree-contact}. */
-    @PostMapping("/api/encounters/{id}/contacts")
-    @ResponseStatus(HttpStatus.CREATED)
-    AgreedContact agree(@PathVariable String id, @RequestBody SentForm sent) {
-        return agree.submitted(of(id), sent);
     }
 
     /** Newest first. */
@@ -124,13 +77,6 @@ class EncounterApi {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         return PageOf.of(deals.of(of(id)), after, PageLimit.of(limit), Deal::id);
-    }
-
-    /** By the form {@code record-deal}. */
-    @PostMapping("/api/encounters/{id}/deals")
-    @ResponseStatus(HttpStatus.CREATED)
-    Deal record(@PathVariable String id, @RequestBody SentForm sent) {
-        return record.submitted(of(id), sent);
     }
 
     static UUID of(String id) {

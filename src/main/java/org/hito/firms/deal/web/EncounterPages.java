@@ -5,15 +5,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.command.Commands;
 import org.hito.firms.deal.Deals;
 import org.hito.firms.deal.EncounterResults;
 import org.hito.firms.deal.EncounterResults.Row;
+import org.hito.firms.deal.RecordDeal;
 import org.hito.firms.deal.ResultsBy;
 import org.hito.firms.encounter.CallOffEncounter;
 import org.hito.firms.encounter.ChangeEncounter;
+import org.hito.firms.encounter.ConveneEncounter;
 import org.hito.firms.encounter.Encounter;
 import org.hito.firms.encounter.EncounterChanges;
-import org.hito.firms.encounter.EncounterStatus;
 import org.hito.firms.encounter.Encounters;
 import org.hito.firms.encounter.Guest;
 import org.hito.firms.encounter.GuestAnswer;
@@ -21,6 +23,7 @@ import org.hito.firms.encounter.InviteFirms;
 import org.hito.firms.encounter.NoteGuest;
 import org.hito.firms.encounter.PlanMeetings;
 import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.Initiatives;
 import org.hito.platform.Ids;
 import org.hito.workflow.task.MyTasks;
 import org.jspecify.annotations.Nullable;
@@ -35,40 +38,23 @@ import org.springframework.web.bind.annotation.RequestParam;
 class EncounterPages {
 
     private final Encounters encounters;
-    private final PlanMeetings plan;
-    private final ChangeEncounter change;
-    private final CallOffEncounter callOff;
-    private final InviteFirms invite;
-    private final NoteGuest noteGuest;
     private final EncounterChanges changes;
     private final Deals deals;
     private final EncounterResults results;
     private final MyTasks tasks;
     private final InitiativeFrames frames;
+    private final Initiatives initiatives;
+    private final Commands commands;
 
-    EncounterPages(
-            Encounters encounters,
-            PlanMeetings plan,
-            ChangeEncounter change,
-            CallOffEncounter callOff,
-            InviteFirms invite,
-            NoteGuest noteGuest,
-            EncounterChanges changes,
-            Deals deals,
-            EncounterResults results,
-            MyTasks tasks,
-            InitiativeFrames frames) {
+    EncounterPages(Encounters encounters, EncounterChanges changes, Deals deals, EncounterResults results, MyTasks tasks, InitiativeFrames frames, Initiatives initiatives, Commands commands) {
         this.encounters = encounters;
-        this.plan = plan;
-        this.change = change;
-        this.callOff = callOff;
-        this.invite = invite;
-        this.noteGuest = noteGuest;
         this.changes = changes;
         this.deals = deals;
         this.results = results;
         this.tasks = tasks;
         this.frames = frames;
+        this.initiatives = initiatives;
+        this.commands = commands;
     }
 
     @GetMapping("/initiatives/{id}/encounters")
@@ -81,7 +67,7 @@ class EncounterPages {
         model.addAttribute("ahead", all.stream().filter(encounters::awaited).toList());
         model.addAttribute(
                 "over", all.stream().filter(it -> !encounters.awaited(it)).toList());
-        model.addAttribute("records", encounters.records(initiative));
+        model.addAttribute("records", commands.permits(ConveneEncounter.class, initiatives.get(initiative)));
         model.addAttribute("by", chosen);
         model.addAttribute("kinds", ResultsBy.values());
         model.addAttribute("results", rows);
@@ -125,17 +111,14 @@ class EncounterPages {
                 deals.of(it.id()).stream()
                         .collect(Collectors.toMap(
                                 deal -> deal.currency(), deal -> deal.amount(), (a, b) -> a.add(b), TreeMap::new)));
-        model.addAttribute("records", encounters.records(it.initiative()));
-        model.addAttribute("plans", plan.permission(it).isGranted());
-        model.addAttribute("changes", change.permission(it).isGranted());
-        model.addAttribute("callsOff", callOff.permission(it).isGranted());
-        model.addAttribute("invites", invite.permission(it).isGranted());
-        model.addAttribute("notes", noteGuest.permission(it).isGranted());
+        model.addAttribute("records", commands.permits(ConveneEncounter.class, initiatives.get(it.initiative())));
+        model.addAttribute("plans", commands.permits(PlanMeetings.class, it));
+        model.addAttribute("changes", commands.permits(ChangeEncounter.class, it));
+        model.addAttribute("callsOff", commands.permits(CallOffEncounter.class, it));
+        model.addAttribute("invites", commands.permits(InviteFirms.class, it));
+        model.addAttribute("notes", commands.permits(NoteGuest.class, it));
         model.addAttribute(
-                "corrects",
-                encounters.records(it.initiative())
-                        && it.status() != EncounterStatus.CALLED_OFF
-                        && encounters.begun(it).isGranted());
+                "corrects", commands.permits(RecordDeal.class, it));
         model.addAttribute("changed", changes.of(it.id()));
         model.addAttribute("tasks", tasks.about(it.id().toString()));
         return "business/encounter";

@@ -27,7 +27,7 @@ class PlanMeetingsHandler implements FormHandler<PlanMeetingsForm> {
 
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        return plan.begin(encounters.known(UUID.fromString(task.businessKey())));
+        return plan.prefill(encounters.known(UUID.fromString(task.businessKey())));
     }
 
     @Override

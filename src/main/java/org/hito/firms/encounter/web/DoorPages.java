@@ -1,16 +1,17 @@
 package org.hito.firms.encounter.web;
 
+import org.hito.firms.encounter.SentMarks;
 import java.util.List;
-import java.util.UUID;
-import org.hito.firms.encounter.DoorList;
+import org.hito.command.Commands;
+import org.hito.command.NotACommand;
+import org.hito.command.Target;
 import org.hito.firms.encounter.Encounter;
 import org.hito.firms.encounter.Encounters;
 import org.hito.firms.encounter.Guest;
-import org.hito.firms.encounter.web.SentMarks.SentMark;
+import org.hito.firms.encounter.MarkGuests;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.web.Assets;
-import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
 import org.springframework.http.CacheControl;
@@ -23,7 +24,6 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseBody;
 
 /** The list at the door: each mark is a form, which the script of the page keeps on the phone until there is network. */
@@ -32,25 +32,17 @@ import org.springframework.web.bind.annotation.ResponseBody;
 class DoorPages {
 
     private final Encounters encounters;
-    private final DoorList door;
-    private final DoorActs acts;
     private final InitiativeFrames frames;
     private final CommunityCalendar calendar;
     private final Assets assets;
+    private final Commands commands;
 
-    DoorPages(
-            Encounters encounters,
-            DoorList door,
-            DoorActs acts,
-            InitiativeFrames frames,
-            CommunityCalendar calendar,
-            Assets assets) {
+    DoorPages(Encounters encounters, InitiativeFrames frames, CommunityCalendar calendar, Assets assets, Commands commands) {
         this.encounters = encounters;
-        this.door = door;
-        this.acts = acts;
         this.frames = frames;
         this.calendar = calendar;
         this.assets = assets;
+        this.commands = commands;
     }
 
     @GetMapping("/{id}/door")
@@ -61,7 +53,7 @@ class DoorPages {
         model.addAttribute("initiative", frames.of(it.initiative()));
         model.addAttribute("guests", guests);
         model.addAttribute("came", guests.stream().filter(Guest::wasThere).count());
-        model.addAttribute("marks", door.permission(it).isGranted());
+        model.addAttribute("marks", commands.permits(MarkGuests.class, it));
         model.addAttribute(
                 "from",
                 encounters.begun(it).isGranted()
@@ -70,23 +62,12 @@ class DoorPages {
         return "business/door";
     }
 
-    /** One mark, from a browser without script. */
-    @PostMapping("/{id}/door")
-    String mark(
-            @PathVariable String id,
-            @RequestParam(required = false) @Nullable String firm,
-            @RequestParam(required = false) @Nullable String name,
-            @RequestParam(defaultValue = "true") boolean came) {
-        UUID encounter = DoorApi.of(id);
-        acts.mark(encounter, new SentMarks(List.of(new SentMark(firm, name, came, null)), null));
-        return "redirect:/encounters/" + encounter + "/door";
-    }
-
-    /** What a phone has kept; without marks it only asks for the list as it stands. */
+    /** Receives the marks that a phone stored offline, as JSON within the browser session. */
+    @NotACommand(value = NotACommand.Reason.UPLOAD, api = "POST /api/encounters/{id}/guests")
     @PostMapping("/{id}/door/marks")
     @ResponseBody
-    DoorApi.Guests marks(@PathVariable String id, @RequestBody SentMarks sent) {
-        return new DoorApi.Guests(acts.mark(DoorApi.of(id), sent));
+    MarkGuests.Guests marks(@PathVariable String id, @RequestBody SentMarks sent) {
+        return commands.run(MarkGuests.class, Target.of(DoorApi.of(id)), sent);
     }
 
     /** Keeps the page on the phone. It has to lie where the pages lie that it keeps. */

@@ -1,20 +1,14 @@
 package org.hito.firms.overview.web;
 
 import java.util.List;
-import java.util.UUID;
 import org.hito.firms.leaving.LeavingFirms;
 import org.hito.firms.leaving.LeavingFirms.LeavingFirm;
 import org.hito.firms.question.FirmQuestion;
 import org.hito.firms.question.FirmQuestions;
 import org.hito.platform.Ids;
-import org.springframework.http.HttpStatus;
-import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Who is asked what it needs, and who is likely to leave, for programs. */
@@ -25,12 +19,10 @@ class FirmQuestionApi {
     /** A list that is told whole. */
     record All<T>(List<T> items) {}
 
-    private final FirmQuestionActs acts;
     private final FirmQuestions questions;
     private final LeavingFirms leaving;
 
-    FirmQuestionApi(FirmQuestionActs acts, FirmQuestions questions, LeavingFirms leaving) {
-        this.acts = acts;
+    FirmQuestionApi(FirmQuestions questions, LeavingFirms leaving) {
         this.questions = questions;
         this.leaving = leaving;
     }
@@ -45,19 +37,5 @@ class FirmQuestionApi {
     @GetMapping("/questions")
     All<FirmQuestion> open(@PathVariable String id) {
         return new All<>(questions.open(Ids.ofInitiative(id)));
-    }
-
-    /** By mail to a contact who agreed to it, otherwise by a task to call. */
-    @PostMapping("/questions")
-    @ResponseStatus(HttpStatus.CREATED)
-    FirmQuestion ask(@PathVariable String id, @RequestBody SentFirm sent) {
-        return acts.ask(Ids.ofInitiative(id), sent);
-    }
-
-    @DeleteMapping("/questions/{question}")
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    void withdraw(@PathVariable String id, @PathVariable String question) {
-        UUID initiative = Ids.ofInitiative(id);
-        questions.withdraw(initiative, Ids.of(question, "problem.question-not-found"));
     }
 }

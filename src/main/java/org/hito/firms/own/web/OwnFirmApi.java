@@ -3,7 +3,6 @@ package org.hito.firms.own.web;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import java.util.UUID;
-import org.hito.firms.need.Need;
 import org.hito.firms.own.OwnEncounter;
 import org.hito.firms.own.OwnFirm;
 import org.hito.firms.question.Asked;
@@ -12,15 +11,8 @@ import org.hito.identity.OpenToFirms;
 import org.hito.organisation.overview.Glance;
 import org.hito.organisation.register.AboutOrganisation.Section;
 import org.hito.organisation.register.Organisation;
-import org.hito.platform.Ids;
-import org.hito.command.SentForm;
-import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /** The same for programs of the firm. */
@@ -74,21 +66,5 @@ class OwnFirmApi {
                         .map(Glance.Row::sections)
                         .flatMap(List::stream)
                         .toList());
-    }
-
-    @PostMapping("/initiatives/{id}/needs")
-    @ResponseStatus(HttpStatus.CREATED)
-    @Operation(summary = "Says what the firm needs, by the form record-need: what, and area")
-    Need need(@PathVariable String id, @RequestBody SentForm sent) {
-        return firm.need(Ids.ofInitiative(id), sent);
-    }
-
-    @PostMapping("/questions/{id}/answer")
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    @Operation(
-            summary =
-                    "Answers what the firm was asked, by the form of its kind: record-need, record-outcome, answer-invitation, tell-sales or tell-payment")
-    void answer(@PathVariable String id, @RequestBody SentForm sent) {
-        firm.answer(OwnFirmPages.of(id), sent);
     }
 }

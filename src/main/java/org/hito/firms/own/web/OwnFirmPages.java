@@ -4,7 +4,12 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.hito.command.Commands;
+import org.hito.command.SentForm;
+import org.hito.command.Target;
+import org.hito.firms.own.AnswerOwnQuestion;
 import org.hito.firms.own.OwnFirm;
+import org.hito.firms.own.StateOwnNeed;
 import org.hito.firms.question.Asked;
 import org.hito.firms.question.FirmAsk.Told;
 import org.hito.firms.question.FirmLinks.Opened;
@@ -16,6 +21,8 @@ import org.hito.identity.OpenToFirms;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.Ids;
+import org.hito.platform.past.TodayOnly;
+import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.TaskBrowserForm;
 import org.hito.workflow.task.TaskForms.Handed;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -43,11 +50,15 @@ class OwnFirmPages {
     private final OwnFirm firm;
     private final Initiatives initiatives;
     private final TaskBrowserForm browser;
+    private final FormCommands commands;
+    private final Commands runner;
 
-    OwnFirmPages(OwnFirm firm, Initiatives initiatives, TaskBrowserForm browser) {
+    OwnFirmPages(OwnFirm firm, Initiatives initiatives, TaskBrowserForm browser, FormCommands commands, Commands runner) {
         this.firm = firm;
         this.initiatives = initiatives;
         this.browser = browser;
+        this.commands = commands;
+        this.runner = runner;
     }
 
     /** A question with the name of who asks. */
@@ -72,10 +83,11 @@ class OwnFirmPages {
         return "business/own";
     }
 
+    @TodayOnly
     @GetMapping("/initiatives/{id}/needs")
     String need(@PathVariable String id, Model model) {
         Initiative initiative = firm.initiative(Ids.ofInitiative(id));
-        Handed handed = firm.need();
+        Handed handed = firm.needForm();
         return toSayNeed(initiative, handed, handed.data(), List.of(), model);
     }
 
@@ -87,10 +99,10 @@ class OwnFirmPages {
             Model model,
             RedirectAttributes flash) {
         Initiative initiative = firm.initiative(Ids.ofInitiative(id));
-        Handed handed = firm.need();
+        Handed handed = firm.needForm();
         MultiValueMap<String, String> typed = browser.typed(params);
         try {
-            return said(handed, typed, data -> firm.need(initiative.id(), data), "business.own.need.said", flash);
+            return said(handed, typed, data -> commands.submit(StateOwnNeed.class, initiative.id(), data), "business.own.need.said", flash);
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             return toSayNeed(initiative, handed, again(handed, typed), invalid.fieldErrors(), model);
@@ -105,6 +117,7 @@ class OwnFirmPages {
         return form(initiative.name(), handed, data, errors, model);
     }
 
+    @TodayOnly
     @GetMapping("/questions/{id}")
     String question(@PathVariable String id, Model model) {
         Opened opened = firm.question(of(id));
@@ -126,7 +139,7 @@ class OwnFirmPages {
         Handed handed = firm.handed(opened);
         MultiValueMap<String, String> typed = browser.typed(params);
         try {
-            return said(handed, typed, data -> firm.answer(of(id), data), "business.own.answered", flash);
+            return said(handed, typed, data -> runner.run(AnswerOwnQuestion.class, Target.of(of(id)), new SentForm(data, null)), "business.own.answered", flash);
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             return toAnswer(opened, handed, again(handed, typed), invalid.fieldErrors(), model);

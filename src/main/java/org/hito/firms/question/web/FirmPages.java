@@ -2,6 +2,7 @@ package org.hito.firms.question.web;
 
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
+import org.hito.command.NotACommand;
 import org.hito.firms.question.FirmLinks;
 import org.hito.firms.question.FirmLinks.Opened;
 import org.hito.form.FieldError;
@@ -52,6 +53,7 @@ class FirmPages {
         return show(secret, opened, handed, handed.data(), List.of(), response, model);
     }
 
+    @NotACommand(NotACommand.Reason.SECRET_LINK)
     @PostMapping
     String tell(
             @PathVariable String secret,
@@ -79,6 +81,7 @@ class FirmPages {
     }
 
     /** Whoever got the mail wants no more of them. */
+    @NotACommand(NotACommand.Reason.SECRET_LINK)
     @PostMapping("/stop")
     String stop(@PathVariable String secret, HttpServletResponse response, Model model) {
         model.addAttribute("still", links.stop(secret) ? secret : null);

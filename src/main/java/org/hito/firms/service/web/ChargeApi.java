@@ -4,19 +4,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.hito.firms.service.ChargeList;
 import org.hito.firms.service.ChargeStatus;
-import org.hito.firms.service.CorrectCharge;
-import org.hito.firms.service.RecordPayment;
-import org.hito.firms.service.WriteOffCharge;
 import org.hito.platform.Constants;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.command.SentForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -28,21 +22,10 @@ class ChargeApi {
 
     private final ChargeList charges;
     private final ChargeViews views;
-    private final RecordPayment record;
-    private final CorrectCharge correct;
-    private final WriteOffCharge writeOff;
 
-    ChargeApi(
-            ChargeList charges,
-            ChargeViews views,
-            RecordPayment record,
-            CorrectCharge correct,
-            WriteOffCharge writeOff) {
+    ChargeApi(ChargeList charges, ChargeViews views) {
         this.charges = charges;
         this.views = views;
-        this.record = record;
-        this.correct = correct;
-        this.writeOff = writeOff;
     }
 
     /** Of the initiatives that the caller sees, what is to be paid first comes first; {@code status=OVERDUE} tells what is late. */
@@ -70,24 +53,6 @@ class ChargeApi {
     /** @param id that of the delivery */
     @GetMapping("/{id}")
     ChargeJson charge(@PathVariable String id) {
-        return views.whole(views.seen(id));
-    }
-
-    /** Records what the firm paid, in part or whole, with its receipt. */
-    @PostMapping("/{id}/payments")
-    ChargeJson pay(@PathVariable String id, @RequestBody SentForm sent) {
-        return views.whole(record.submitted(ChargeViews.id(id), sent));
-    }
-
-    /** The right amount and last day, with the reason, by the form {@code correct-charge}. */
-    @PostMapping("/{id}/correction")
-    ChargeJson correct(@PathVariable String id, @RequestBody SentForm sent) {
-        return views.whole(correct.submitted(ChargeViews.id(id), sent));
-    }
-
-    /** What is left is not expected any more, with the reason, by the form {@code write-off-charge}. */
-    @PostMapping("/{id}/write-off")
-    ChargeJson writeOff(@PathVariable String id, @RequestBody SentForm sent) {
-        return views.whole(writeOff.submitted(ChargeViews.id(id), sent));
+        return views.view(views.seen(id));
     }
 }

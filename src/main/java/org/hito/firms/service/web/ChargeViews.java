@@ -1,52 +1,39 @@
 package org.hito.firms.service.web;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.command.ApiView;
+import org.hito.command.Commands;
 import org.hito.firms.service.Charge;
 import org.hito.firms.service.ChargeChange;
 import org.hito.firms.service.ChargeList;
 import org.hito.firms.service.ChargeReminders;
-import org.hito.firms.service.CorrectCharge;
 import org.hito.firms.service.Payment;
-import org.hito.firms.service.RecordPayment;
-import org.hito.firms.service.WriteOffCharge;
 import org.hito.firms.service.web.ChargeJson.ChangeJson;
 import org.hito.firms.service.web.ChargeJson.PaymentJson;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.Ids;
-import org.hito.platform.Permission;
 import org.springframework.stereotype.Component;
 
 /** What a firm owes as pages and programs are told of it, with payments and the names of who recorded them. */
 @Component
-class ChargeViews {
+class ChargeViews implements ApiView<Charge, ChargeJson> {
 
     private final ChargeList charges;
-    private final RecordPayment record;
-    private final CorrectCharge correct;
-    private final WriteOffCharge writeOff;
     private final ChargeReminders reminders;
     private final People people;
+    private final Commands commands;
 
-    ChargeViews(
-            ChargeList charges,
-            RecordPayment record,
-            CorrectCharge correct,
-            WriteOffCharge writeOff,
-            ChargeReminders reminders,
-            People people) {
+    ChargeViews(ChargeList charges, ChargeReminders reminders, People people, Commands commands) {
         this.charges = charges;
-        this.record = record;
-        this.correct = correct;
-        this.writeOff = writeOff;
         this.reminders = reminders;
         this.people = people;
+        this.commands = commands;
     }
 
     static UUID id(String id) {
@@ -58,7 +45,8 @@ class ChargeViews {
         return charges.get(id(id));
     }
 
-    ChargeJson whole(Charge it) {
+    @Override
+    public ChargeJson view(Charge it) {
         List<Payment> payments = charges.payments(it);
         List<ChargeChange> changes = charges.changes(it);
         Map<UUID, PersonView> recorders = people.all(Stream.concat(
@@ -70,18 +58,7 @@ class ChargeViews {
                 payments.stream().map(paid -> json(paid, recorders)).toList(),
                 changes.stream().map(change -> json(change, recorders)).toList(),
                 reminders.of(it.id()),
-                may(it));
-    }
-
-    private List<String> may(Charge it) {
-        Map<String, Permission> acts = new LinkedHashMap<>();
-        acts.put("pay", record.permission(it));
-        acts.put("correct", correct.permission(it));
-        acts.put("write-off", writeOff.permission(it));
-        return acts.entrySet().stream()
-                .filter(act -> act.getValue().isGranted())
-                .map(Map.Entry::getKey)
-                .toList();
+                commands.may(it));
     }
 
     private static ChangeJson json(ChargeChange it, Map<UUID, PersonView> people) {

@@ -1,14 +1,9 @@
 package org.hito.firms.service.web;
 
-import io.swagger.v3.oas.annotations.Operation;
-import java.net.URI;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.firms.service.ClusterService;
-import org.hito.firms.service.DeliverService;
-import org.hito.firms.service.RequestOverride;
-import org.hito.firms.service.ServiceDelivery;
+import org.hito.command.ApiView;
 import org.hito.firms.service.ServiceLine;
 import org.hito.firms.service.ServiceOverride;
 import org.hito.firms.service.Services;
@@ -17,15 +12,10 @@ import org.hito.platform.Constants;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.workflow.task.Act;
-import org.hito.workflow.task.FormSubmission;
-import org.hito.command.SentForm;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -36,21 +26,10 @@ import org.springframework.web.bind.annotation.RestController;
 class DeliveryApi {
 
     private final Services services;
-    private final DeliverService deliver;
-    private final RequestOverride request;
-    private final FormSubmission submission;
     private final Organisations organisations;
 
-    DeliveryApi(
-            Services services,
-            DeliverService deliver,
-            RequestOverride request,
-            FormSubmission submission,
-            Organisations organisations) {
+    DeliveryApi(Services services, Organisations organisations) {
         this.services = services;
-        this.deliver = deliver;
-        this.request = request;
-        this.submission = submission;
         this.organisations = organisations;
     }
 
@@ -88,6 +67,15 @@ class DeliveryApi {
                     it.round(),
                     it.decidedAt(),
                     it.delivery());
+        }
+    }
+
+    @Component
+    static class View implements ApiView<ServiceOverride, OverrideJson> {
+
+        @Override
+        public OverrideJson view(ServiceOverride result) {
+            return OverrideJson.of(result);
         }
     }
 
@@ -129,17 +117,6 @@ class DeliveryApi {
                 .map(DeliveryJson::of);
     }
 
-    @PostMapping("/service-deliveries")
-    @Operation(
-            summary =
-                    "Records that a firm was given a service, by the form deliver-service. The form offers some firms to"
-                            + " choose from; any other one of the register is named by its id or its tax id")
-    ResponseEntity<DeliveryJson> deliver(@RequestBody SentForm sent) {
-        ServiceDelivery made = deliver.submitted(sent);
-        return ResponseEntity.created(URI.create("/api/service-deliveries/" + made.id()))
-                .body(DeliveryJson.of(made));
-    }
-
     @GetMapping("/service-deliveries/{id}")
     DeliveryJson delivery(@PathVariable String id) {
         return DeliveryJson.of(services.delivery(Ids.of(id, "problem.delivery-not-found")));
@@ -161,20 +138,5 @@ class DeliveryApi {
     @GetMapping("/service-overrides/{id}")
     OverrideJson override(@PathVariable String id) {
         return OverrideJson.of(services.override(Ids.of(id, "problem.override-not-found")));
-    }
-
-    /** Asks the council of the initiative to allow that a firm is given a free service of the line again. */
-    @PostMapping("/services/{id}/overrides")
-    ResponseEntity<OverrideJson> ask(@PathVariable String id, @RequestBody SentOverride sent) {
-        ClusterService service = services.get(Ids.of(id, "problem.service-not-found"));
-        services.mustRecord(service);
-        Act act = submission.act("request-override", sent.others());
-        UUID firm = Ids.find(act.words("firm", sent.firm(), SentOverride.LONGEST_ID))
-                .orElse(SentOverride.NOBODY);
-        String grounds = act.grounds(sent.grounds());
-        act.refuseIfInvalid();
-        ServiceOverride made = request.execute(service, firm, grounds);
-        return ResponseEntity.created(URI.create("/api/service-overrides/" + made.id()))
-                .body(OverrideJson.of(made));
     }
 }

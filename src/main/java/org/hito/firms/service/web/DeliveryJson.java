@@ -3,11 +3,13 @@ package org.hito.firms.service.web;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.ApiView;
 import org.hito.firms.service.Charging;
 import org.hito.firms.service.Price;
 import org.hito.firms.service.ServiceDelivery;
 import org.hito.firms.service.ServiceLine;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /**
  * A service given to a firm, for programs.
@@ -46,5 +48,14 @@ record DeliveryJson(
                 it.evidence(),
                 it.override(),
                 it.price());
+    }
+
+    @Component
+    static class View implements ApiView<ServiceDelivery, DeliveryJson> {
+
+        @Override
+        public DeliveryJson view(ServiceDelivery result) {
+            return of(result);
+        }
     }
 }

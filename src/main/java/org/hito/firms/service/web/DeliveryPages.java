@@ -1,9 +1,7 @@
 package org.hito.firms.service.web;
 
-import java.util.UUID;
 import org.hito.firms.service.ClusterService;
 import org.hito.firms.service.DeliverService;
-import org.hito.firms.service.RequestOverride;
 import org.hito.firms.service.ServiceAlreadyGiven;
 import org.hito.firms.service.Services;
 import org.hito.organisation.register.ActorKind;
@@ -12,8 +10,8 @@ import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.RegisterFilter;
 import org.hito.platform.Ids;
 import org.hito.platform.PageOf;
-import org.hito.workflow.task.Act;
-import org.hito.workflow.task.FormSubmission;
+import org.hito.platform.past.TodayOnly;
+import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.StartFormPage;
 import org.hito.workflow.task.StartFormPage.Around;
 import org.hito.workflow.task.TaskForms.Handed;
@@ -37,24 +35,16 @@ class DeliveryPages {
 
     private final Services services;
     private final DeliverService deliver;
-    private final RequestOverride request;
     private final Organisations organisations;
-    private final FormSubmission submission;
     private final StartFormPage page;
+    private final FormCommands commands;
 
-    DeliveryPages(
-            Services services,
-            DeliverService deliver,
-            RequestOverride request,
-            Organisations organisations,
-            FormSubmission submission,
-            StartFormPage page) {
+    DeliveryPages(Services services, DeliverService deliver, Organisations organisations, StartFormPage page, FormCommands commands) {
         this.services = services;
         this.deliver = deliver;
-        this.request = request;
         this.organisations = organisations;
-        this.submission = submission;
         this.page = page;
+        this.commands = commands;
     }
 
     /**
@@ -63,6 +53,7 @@ class DeliveryPages {
      * @param q words of its name, or the beginning of its tax id
      * @param firm that was chosen
      */
+    @TodayOnly
     @GetMapping("/deliver")
     String blank(
             @PathVariable String id,
@@ -71,7 +62,7 @@ class DeliveryPages {
             @RequestParam(required = false) @Nullable String after,
             Model model) {
         ClusterService service = find(id);
-        Handed handed = deliver.handed(service.id(), firm);
+        Handed handed = deliver.forFirm(commands.form(DeliverService.class, service.id()), firm);
         if (handed.data().path("firm").asString("").equals(firm)) {
             return page.blank(around(service), handed, model);
         }
@@ -91,9 +82,9 @@ class DeliveryPages {
     @PostMapping("/deliver")
     String deliver(@PathVariable String id, NativeWebRequest request, Model model, RedirectAttributes flash) {
         ClusterService service = find(id);
-        Handed handed = deliver.handed(service.id(), request.getParameter("firm"));
+        Handed handed = deliver.forFirm(commands.form(DeliverService.class, service.id()), request.getParameter("firm"));
         String view = page.sent(around(service), handed, request, model, data -> {
-            deliver.submitted(data);
+            commands.submit(DeliverService.class, service.id(), data);
             flash.addFlashAttribute("notice", "delivery.delivered");
             return "redirect:/services/" + service.id();
         });
@@ -103,24 +94,6 @@ class DeliveryPages {
             model.addAttribute("firm", request.getParameter("firm"));
         }
         return view;
-    }
-
-    /** Asks the council to allow it after all. */
-    @PostMapping("/overrides")
-    String ask(
-            @PathVariable String id,
-            @RequestParam String firm,
-            @RequestParam(required = false) @Nullable String grounds,
-            RedirectAttributes flash) {
-        ClusterService service = find(id);
-        services.mustRecord(service);
-        Act act = submission.act("request-override", null);
-        String why = act.grounds(grounds);
-        act.refuseIfInvalid();
-        UUID asked = Ids.of(firm, "problem.actor-not-found");
-        request.execute(service, asked, why);
-        flash.addFlashAttribute("notice", "delivery.override.asked");
-        return "redirect:/services/" + service.id();
     }
 
     private static Around around(ClusterService service) {

@@ -1,28 +1,21 @@
 package org.hito.firms.service.web;
 
 import java.math.BigDecimal;
-import java.net.URI;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.command.ApiView;
 import org.hito.firms.service.Charging;
 import org.hito.firms.service.ClusterService;
-import org.hito.firms.service.RegisterService;
 import org.hito.firms.service.ServiceLine;
 import org.hito.firms.service.Services;
 import org.hito.platform.Constants;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.workflow.task.Act;
-import org.hito.workflow.task.FormSubmission;
-import org.hito.command.SentForm;
-import org.hito.command.SentGrounds;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -35,13 +28,9 @@ class ServiceApi {
     private static final String NOT_FOUND = "problem.service-not-found";
 
     private final Services services;
-    private final RegisterService register;
-    private final FormSubmission submission;
 
-    ServiceApi(Services services, RegisterService register, FormSubmission submission) {
+    ServiceApi(Services services) {
         this.services = services;
-        this.register = register;
-        this.submission = submission;
     }
 
     /**
@@ -79,6 +68,15 @@ class ServiceApi {
         }
     }
 
+    @Component
+    static class View implements ApiView<ClusterService, ServiceJson> {
+
+        @Override
+        public ServiceJson view(ClusterService result) {
+            return ServiceJson.of(result);
+        }
+    }
+
     /** Of the initiatives that the caller sees, by name. */
     @GetMapping
     PageOf<ServiceJson> list(
@@ -97,25 +95,8 @@ class ServiceApi {
                         .map(ServiceJson::of);
     }
 
-    @PostMapping
-    ResponseEntity<ServiceJson> register(@RequestBody SentForm sent) {
-        ClusterService made = register.submitted(sent);
-        return ResponseEntity.created(URI.create("/api/services/" + made.id())).body(ServiceJson.of(made));
-    }
-
     @GetMapping("/{id}")
     ServiceJson service(@PathVariable String id) {
         return ServiceJson.of(services.get(Ids.of(id, NOT_FOUND)));
-    }
-
-    /** Takes it from the catalogue; what was given stays. */
-    @PostMapping("/{id}/retire")
-    ServiceJson retire(@PathVariable String id, @RequestBody SentGrounds sent) {
-        ClusterService service = services.get(Ids.of(id, NOT_FOUND));
-        services.mustRecord(service);
-        Act act = submission.act("retire-service", sent.others());
-        String grounds = act.grounds(sent.grounds());
-        act.refuseIfInvalid();
-        return ServiceJson.of(services.retire(service.id(), grounds));
     }
 }

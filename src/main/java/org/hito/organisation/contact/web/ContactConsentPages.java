@@ -1,6 +1,7 @@
 package org.hito.organisation.contact.web;
 
 import jakarta.servlet.http.HttpServletResponse;
+import org.hito.command.NotACommand;
 import org.hito.organisation.contact.ConsentLinks;
 import org.hito.organisation.contact.Contact;
 import org.hito.organisation.register.Organisations;
@@ -34,6 +35,7 @@ class ContactConsentPages {
         return "actor/consent";
     }
 
+    @NotACommand(NotACommand.Reason.SECRET_LINK)
     @PostMapping("/stop")
     String stop(@PathVariable String secret, HttpServletResponse response) {
         links.takeBack(secret);

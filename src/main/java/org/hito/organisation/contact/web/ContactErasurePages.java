@@ -4,20 +4,16 @@ import java.util.UUID;
 import org.hito.admin.retention.Erasure;
 import org.hito.admin.retention.Ground;
 import org.hito.identity.People;
-import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.organisation.contact.Contact;
 import org.hito.organisation.contact.EraseContact;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.Ids;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** What goes and what stays when a contact is erased, before it is. */
 @Controller
@@ -38,7 +34,7 @@ class ContactErasurePages {
     String look(@PathVariable String id, @RequestParam(defaultValue = "false") boolean whole, Model model) {
         Contact contact = erase.seen(of(id));
         if (contact.status() == Contact.Status.ERASED) {
-            return "redirect:" + after(contact);
+            return "redirect:" + erase.pageAfter(contact);
         }
         Erasure.Outlook outlook = whole ? erase.look(contact.id()) : null;
         String firm = organisations.known(contact.organisation()).name();
@@ -48,7 +44,7 @@ class ContactErasurePages {
                         ? firm
                         : outlook.words().get(0) + " · " + firm);
         model.addAttribute("about", contact.id());
-        model.addAttribute("back", after(contact));
+        model.addAttribute("back", erase.pageAfter(contact));
         model.addAttribute("send", "/contacts/" + contact.id() + "/erase");
         model.addAttribute("look", "/contacts/" + contact.id() + "/erasure");
         model.addAttribute("outlook", outlook);
@@ -61,25 +57,7 @@ class ContactErasurePages {
     /** Whoever reloads the answer to the form comes to the organisation. */
     @GetMapping("/contacts/{id}/erase")
     String back(@PathVariable String id) {
-        return "redirect:" + after(erase.seen(of(id)));
-    }
-
-    @PostMapping("/contacts/{id}/erase")
-    String erase(
-            @PathVariable String id,
-            @RequestParam(required = false) @Nullable String ground,
-            RedirectAttributes flash) {
-        Contact contact = erase.execute(of(id), Ground.of(ground));
-        flash.addFlashAttribute("notice", "actor.contact.erased");
-        return "redirect:" + after(contact);
-    }
-
-    /** Administrators and auditors do not see the register of organisations. */
-    private String after(Contact contact) {
-        PersonView reader = people.current();
-        return reader.has(Role.ADMINISTRATOR) || reader.has(Role.AUDITOR)
-                ? "/retention"
-                : "/actors/" + contact.organisation();
+        return "redirect:" + erase.pageAfter(erase.seen(of(id)));
     }
 
     private static UUID of(String id) {

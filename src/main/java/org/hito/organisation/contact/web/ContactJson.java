@@ -3,6 +3,7 @@ package org.hito.organisation.contact.web;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.util.UUID;
+import org.hito.command.ApiView;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.organisation.contact.ConsentWay;
@@ -17,7 +18,7 @@ import org.springframework.stereotype.Component;
 
 /** Contacts as they are told. */
 @Component
-public class ContactJson {
+public class ContactJson implements ApiView<Contact, ContactJson.Told> {
 
     /**
      * @param person null once the consent is withdrawn or the person erased
@@ -55,7 +56,8 @@ public class ContactJson {
         this.texts = texts;
     }
 
-    public Told of(Contact it) {
+    @Override
+    public Told view(Contact it) {
         return new Told(
                 it.id(),
                 it.organisation(),

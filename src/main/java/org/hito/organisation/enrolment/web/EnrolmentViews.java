@@ -1,8 +1,9 @@
 package org.hito.organisation.enrolment.web;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import org.hito.command.ApiView;
+import org.hito.command.Commands;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Initiative;
@@ -11,7 +12,6 @@ import org.hito.initiative.Initiatives;
 import org.hito.organisation.enrolment.Eligibility;
 import org.hito.organisation.enrolment.Enrolment;
 import org.hito.organisation.enrolment.EnrolmentStatus;
-import org.hito.organisation.enrolment.KeepFirm;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -20,31 +20,26 @@ import org.springframework.stereotype.Component;
 
 /** Enrolments in the reader's language, with the names that the reader may know. */
 @Component
-public class EnrolmentViews {
+public class EnrolmentViews implements ApiView<Enrolment, EnrolmentView> {
 
     private final Initiatives initiatives;
     private final InitiativeAccess access;
     private final People people;
     private final CommunityCalendar calendar;
-    private final KeepFirm keep;
     private final MessageSource texts;
+    private final Commands commands;
 
-    EnrolmentViews(
-            Initiatives initiatives,
-            InitiativeAccess access,
-            People people,
-            CommunityCalendar calendar,
-            KeepFirm keep,
-            MessageSource texts) {
+    EnrolmentViews(Initiatives initiatives, InitiativeAccess access, People people, CommunityCalendar calendar, MessageSource texts, Commands commands) {
         this.initiatives = initiatives;
         this.access = access;
         this.people = people;
         this.calendar = calendar;
-        this.keep = keep;
         this.texts = texts;
+        this.commands = commands;
     }
 
-    public EnrolmentView of(Enrolment it) {
+    @Override
+    public EnrolmentView view(Enrolment it) {
         Locale locale = LocaleContextHolder.getLocale();
         Initiative initiative = initiatives.get(it.initiative());
         return new EnrolmentView(
@@ -71,7 +66,7 @@ public class EnrolmentViews {
                 it.decidedBy() == null ? null : name(it.decidedBy()),
                 it.decidedAt() == null ? null : calendar.at(it.decidedAt()),
                 it.grounds(),
-                keep.permission(it).isGranted() ? List.of("keep") : List.of());
+                commands.may(it));
     }
 
     /** An initiative by its name, if the reader sees it. */

@@ -1,19 +1,24 @@
 package org.hito.organisation.merge.web;
 
+import org.hito.organisation.merge.SentMerge;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.form.FormInvalid;
 import org.hito.initiative.Initiatives;
 import org.hito.organisation.enrolment.MergeEnrolments;
 import org.hito.organisation.merge.Duplicates;
 import org.hito.organisation.merge.MergeField;
+import org.hito.organisation.merge.MergeOrganisations;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.Ids;
 import org.hito.platform.StateMoved;
+import org.hito.platform.past.TodayOnly;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.util.LinkedMultiValueMap;
@@ -36,19 +41,14 @@ class MergePages {
     private final Organisations organisations;
     private final MergeEnrolments enrolments;
     private final Initiatives initiatives;
-    private final MergeActs acts;
+    private final Commands commands;
 
-    MergePages(
-            Duplicates duplicates,
-            Organisations organisations,
-            MergeEnrolments enrolments,
-            Initiatives initiatives,
-            MergeActs acts) {
+    MergePages(Duplicates duplicates, Organisations organisations, MergeEnrolments enrolments, Initiatives initiatives, Commands commands) {
         this.duplicates = duplicates;
         this.organisations = organisations;
         this.enrolments = enrolments;
         this.initiatives = initiatives;
-        this.acts = acts;
+        this.commands = commands;
     }
 
     @GetMapping("/duplicates")
@@ -60,6 +60,7 @@ class MergePages {
     }
 
     /** @param with the one that would go */
+    @TodayOnly
     @GetMapping("/{id}/merge")
     String compare(@PathVariable String id, @RequestParam(defaultValue = "") String with, Model model) {
         return compare(id, with, new LinkedMultiValueMap<>(), model);
@@ -78,7 +79,7 @@ class MergePages {
                 .filter(it -> FROM_OTHER.equals(typed.getFirst("from-" + it)))
                 .toList();
         try {
-            acts.merge(id, new SentMerge(other, taken, typed.getFirst("primary"), typed.getFirst("grounds"), Map.of()));
+            commands.run(MergeOrganisations.class, Target.of(Ids.of(id, "problem.actor-not-found")), new SentMerge(other, taken, typed.getFirst("primary"), typed.getFirst("grounds"), Map.of()));
             flash.addFlashAttribute("notice", "actor.merge.done");
             return "redirect:/actors/" + find(id).id();
         } catch (FormInvalid invalid) {

@@ -1,25 +1,16 @@
 package org.hito.organisation.overview.web;
 
 import io.swagger.v3.oas.annotations.Operation;
-import java.net.URI;
-import java.util.UUID;
-import org.hito.organisation.register.KeepActors;
-import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.web.AskedActors;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.command.SentForm;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.PutMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -30,12 +21,10 @@ import org.springframework.web.bind.annotation.RestController;
 class ActorApi {
 
     private final Organisations organisations;
-    private final KeepActors keep;
     private final ActorViews views;
 
-    ActorApi(Organisations organisations, KeepActors keep, ActorViews views) {
+    ActorApi(Organisations organisations, ActorViews views) {
         this.organisations = organisations;
-        this.keep = keep;
         this.views = views;
     }
 
@@ -51,21 +40,8 @@ class ActorApi {
         return organisations.page(asked.filter(), after, PageLimit.of(limit)).map(ActorViews::listed);
     }
 
-    @PostMapping
-    ResponseEntity<ActorJson> register(@RequestBody SentForm sent) {
-        Organisation made = keep.register(keep.data(sent));
-        return ResponseEntity.created(URI.create("/api/actors/" + made.id())).body(views.whole(made));
-    }
-
     @GetMapping("/{id}")
     ActorJson actor(@PathVariable String id) {
-        return views.whole(organisations.get(Ids.of(id, "problem.actor-not-found")));
-    }
-
-    /** Replaces what is known of it. */
-    @PutMapping("/{id}")
-    ActorJson change(@PathVariable String id, @RequestBody SentForm sent) {
-        UUID actor = organisations.get(Ids.of(id, "problem.actor-not-found")).id();
-        return views.whole(keep.change(actor, keep.data(sent)));
+        return views.view(organisations.get(Ids.of(id, "problem.actor-not-found")));
     }
 }

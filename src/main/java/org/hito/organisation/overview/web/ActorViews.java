@@ -2,6 +2,7 @@ package org.hito.organisation.overview.web;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.ApiView;
 import org.hito.initiative.Initiative;
 import org.hito.organisation.enrolment.Enrolments;
 import org.hito.organisation.enrolment.web.EnrolmentViews;
@@ -12,7 +13,7 @@ import org.springframework.stereotype.Component;
 
 /** Organisations as programs are told of them. */
 @Component
-class ActorViews {
+class ActorViews implements ApiView<Organisation, ActorJson> {
 
     private final Organisations organisations;
     private final GivenAndReceived givenAndReceived;
@@ -35,7 +36,8 @@ class ActorViews {
         return json(it, null, null, null, null, null);
     }
 
-    ActorJson whole(Organisation it) {
+    @Override
+    public ActorJson view(Organisation it) {
         List<Initiative> initiatives = organisations.initiatives(it);
         var primary = enrolmentViews.named(enrolments.identity(it.id()).orElse(null));
         return json(

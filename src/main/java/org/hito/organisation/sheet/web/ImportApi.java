@@ -5,6 +5,7 @@ import io.swagger.v3.oas.annotations.Parameter;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
+import org.hito.command.NotACommand;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.sheet.ActorImport;
 import org.hito.organisation.sheet.ActorImports;
@@ -16,17 +17,13 @@ import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
-import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.multipart.MultipartFile;
 
@@ -47,9 +44,7 @@ class ImportApi {
         this.json = json;
     }
 
-    /** @param leaveOutSimilar whether lines with nearly the name of another stay outside */
-    record SentConfirmation(@Nullable Boolean leaveOutSimilar) {}
-
+    @NotACommand(NotACommand.Reason.UPLOAD)
     @PostMapping(consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     @Operation(
             summary =
@@ -71,7 +66,7 @@ class ImportApi {
             throws IOException {
         ActorImport read = reading.read(UploadedSheet.name(file), file.getBytes(), new ColumnsTold(columns, kind));
         return ResponseEntity.created(URI.create("/api/actor-imports/" + read.id()))
-                .body(first(read));
+                .body(json.view(read));
     }
 
     @GetMapping("/{id}")
@@ -104,35 +99,6 @@ class ImportApi {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         return corrections.of(find(id), after, PageLimit.of(limit));
-    }
-
-    /** @param take what is taken over; everything if it is left out */
-    record SentCorrections(@Nullable List<FileCorrections.Taken> take) {}
-
-    @PostMapping("/{id}/corrections")
-    @Operation(summary = "Corrects the register by what these lines say; 409 if there is no such line any more")
-    ImportJson.Read correct(@PathVariable String id, @RequestBody(required = false) @Nullable SentCorrections sent) {
-        return first(corrections.take(find(id).id(), sent == null ? null : sent.take()));
-    }
-
-    @PostMapping("/{id}/confirm")
-    @Operation(
-            summary =
-                    "Registers all good lines, or none: 409 if one of them has been registered otherwise since, which the"
-                            + " file then says")
-    ImportJson.Read confirm(@PathVariable String id, @RequestBody(required = false) @Nullable SentConfirmation sent) {
-        return first(imports.confirm(find(id).id(), sent != null && Boolean.TRUE.equals(sent.leaveOutSimilar())));
-    }
-
-    @DeleteMapping("/{id}")
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    @Operation(summary = "Forgets what was read")
-    void discard(@PathVariable String id) {
-        imports.discard(find(id).id());
-    }
-
-    private ImportJson.Read first(ActorImport read) {
-        return json.of(read, imports.wrong(read, null, PageLimit.MAX));
     }
 
     private ActorImport find(String id) {

@@ -4,13 +4,16 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.ApiView;
 import org.hito.document.sheet.LeftOut;
 import org.hito.form.FieldError;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.sheet.ActorImport;
+import org.hito.organisation.sheet.ActorImports;
 import org.hito.organisation.sheet.ImportLine;
 import org.hito.organisation.sheet.TakenColumn;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -19,7 +22,7 @@ import org.springframework.stereotype.Component;
 
 /** A file that was read, in the reader's language. */
 @Component
-class ImportJson {
+class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
 
     /**
      * @param status PREVIEWED until its good lines come into the register, then CONFIRMED
@@ -73,10 +76,17 @@ class ImportJson {
 
     private final MessageSource messages;
     private final CommunityCalendar calendar;
+    private final ActorImports imports;
 
-    ImportJson(MessageSource messages, CommunityCalendar calendar) {
+    ImportJson(MessageSource messages, CommunityCalendar calendar, ActorImports imports) {
         this.messages = messages;
         this.calendar = calendar;
+        this.imports = imports;
+    }
+
+    @Override
+    public Read view(ActorImport file) {
+        return of(file, imports.wrong(file, null, PageLimit.MAX));
     }
 
     Read of(ActorImport it, PageOf<ImportLine> wrong) {

@@ -2,16 +2,9 @@ package org.hito.organisation.sheet.web;
 
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import org.hito.command.NotACommand;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.sheet.ActorImport;
@@ -46,8 +39,6 @@ class ImportPages {
 
     private static final int SAMPLE = 5;
     private static final int SIMILAR = 50;
-    private static final Pattern FIELD = Pattern.compile(
-            "([0-9]{1,7})[.](" + Arrays.stream(Column.values()).map(Enum::name).collect(Collectors.joining("|")) + ")");
 
     private final ActorImports imports;
     private final AskedColumns columns;
@@ -82,10 +73,11 @@ class ImportPages {
         return "actor/import-new";
     }
 
+    @NotACommand(value = NotACommand.Reason.UPLOAD, api = "POST /api/actor-imports")
     @PostMapping
     String read(@RequestParam MultipartFile file, RedirectAttributes flash) throws IOException {
         if (file.isEmpty()) {
-            return refused("", new BadInput("problem.actor-import-no-file"), flash);
+            return refused(new BadInput("problem.actor-import-no-file"), flash);
         }
         try {
             AskedColumns.Brought brought = columns.bring(UploadedSheet.name(file), file.getBytes());
@@ -94,7 +86,7 @@ class ImportPages {
                     : "redirect:/actors/imports/" + brought.read().id();
         } catch (ProblemException refusal) {
             organisations.mustBeKept();
-            return refused("", refusal, flash);
+            return refused(refusal, flash);
         }
     }
 
@@ -104,6 +96,7 @@ class ImportPages {
         return asked(of(id), null, model);
     }
 
+    @NotACommand(value = NotACommand.Reason.UPLOAD, api = "POST /api/actor-imports")
     @PostMapping("/waiting/{id}")
     String answered(
             @PathVariable String id,
@@ -143,64 +136,10 @@ class ImportPages {
         return "actor/import";
     }
 
-    @PostMapping("/{id}/confirm")
-    String confirm(
-            @PathVariable String id,
-            @RequestParam(defaultValue = "false") boolean leaveOutSimilar,
-            RedirectAttributes flash) {
-        UUID read = imports.get(of(id)).id();
-        try {
-            imports.confirm(read, leaveOutSimilar);
-            flash.addFlashAttribute("notice", "actor.import.imported");
-            return "redirect:/actors/imports/" + read;
-        } catch (ProblemException refusal) {
-            return refused("/" + read, refusal, flash);
-        }
-    }
-
-    /** @param take line and column of each field that the register takes over, as in {@code 12.SIZE} */
-    @PostMapping("/{id}/corrections")
-    String correct(
-            @PathVariable String id,
-            @RequestParam(defaultValue = "") List<String> take,
-            @RequestParam(defaultValue = "false") boolean all,
-            RedirectAttributes flash) {
-        UUID read = imports.get(of(id)).id();
-        try {
-            corrections.take(read, all ? null : taken(take));
-            flash.addFlashAttribute("notice", "actor.import.corrected");
-            return "redirect:/actors/imports/" + read;
-        } catch (ProblemException refusal) {
-            return refused("/" + read, refusal, flash);
-        }
-    }
-
-    private static List<FileCorrections.Taken> taken(List<String> take) {
-        Map<Integer, Set<Column>> lines = new TreeMap<>();
-        for (String each : take) {
-            Matcher field = FIELD.matcher(each);
-            if (!field.matches()) {
-                throw new BadInput("problem.actor-import-no-correction");
-            }
-            lines.computeIfAbsent(Integer.valueOf(field.group(1)), it -> EnumSet.noneOf(Column.class))
-                    .add(Column.valueOf(field.group(2)));
-        }
-        return lines.entrySet().stream()
-                .map(it -> new FileCorrections.Taken(it.getKey(), it.getValue()))
-                .toList();
-    }
-
-    @PostMapping("/{id}/discard")
-    String discard(@PathVariable String id, RedirectAttributes flash) {
-        imports.discard(of(id));
-        flash.addFlashAttribute("notice", "actor.import.discarded");
-        return "redirect:/actors/imports";
-    }
-
-    private String refused(String page, ProblemException refusal, RedirectAttributes flash) {
+    private String refused(ProblemException refusal, RedirectAttributes flash) {
         flash.addFlashAttribute("noticeTone", "bad");
         flash.addFlashAttribute("notice", text(refusal));
-        return "redirect:/actors/imports" + page;
+        return "redirect:/actors/imports";
     }
 
     private String text(ProblemException refusal) {

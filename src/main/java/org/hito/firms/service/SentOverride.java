@@ -1,9 +1,10 @@
-package org.hito.firms.service.web;
+package org.hito.firms.service;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param firm id of the firm
  * @param others keys that have no place in it
  */
-record SentOverride(
+public record SentOverride(
         @Nullable String firm,
         @Nullable String grounds,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) {
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {
 
     static final int LONGEST_ID = 100;
 

@@ -1,9 +1,10 @@
-package org.hito.organisation.merge.web;
+package org.hito.organisation.merge;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.Map;
+import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param primaryInitiative the one that both as one identify with, asked where they take part in two and declared none (Q38)
  * @param others keys that have no place in it
  */
-record SentMerge(
+public record SentMerge(
         @Nullable String other,
         @Nullable List<String> take,
         @Nullable String primaryInitiative,
         @Nullable String grounds,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) {}
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}

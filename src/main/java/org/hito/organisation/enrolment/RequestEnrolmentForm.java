@@ -1,4 +1,4 @@
-package org.hito.organisation.enrolment.process;
+package org.hito.organisation.enrolment;
 
 import org.hito.organisation.register.ChainLink;
 import org.jspecify.annotations.Nullable;

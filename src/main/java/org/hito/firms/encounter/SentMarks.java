@@ -1,9 +1,10 @@
-package org.hito.firms.encounter.web;
+package org.hito.firms.encounter;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.Map;
+import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param others keys that have no place in it
  */
-record SentMarks(
+public record SentMarks(
         @Nullable List<SentMark> marks,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) {
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {
 
     /**
      * @param firm id of one on the list, or null for one that came unannounced
@@ -21,5 +22,5 @@ record SentMarks(
      * @param came false takes a mark back
      * @param ago how many seconds ago it was seen, for what was kept without network
      */
-    record SentMark(@Nullable String firm, @Nullable String name, @Nullable Boolean came, @Nullable Long ago) {}
+    public record SentMark(@Nullable String firm, @Nullable String name, @Nullable Boolean came, @Nullable Long ago) {}
 }

@@ -1,8 +1,9 @@
-package org.hito.firms.overview.web;
+package org.hito.firms.question;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Map;
+import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,5 +12,5 @@ import org.jspecify.annotations.Nullable;
  * @param firm its id
  * @param others keys that have no place in it
  */
-record SentFirm(
-        @Nullable String firm, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) {}
+public record SentFirm(
+        @Nullable String firm, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}

@@ -1,0 +1,141 @@
+package org.hito.firms.anchor;
+
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.firms.need.Need;
+import org.hito.form.FieldError;
+import org.hito.form.FormOption;
+import org.hito.organisation.enrolment.Participation;
+import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.Organisations;
+import org.hito.organisation.register.RegisteredActor;
+import org.hito.platform.CurrentActor;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.FormInput;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Validates the form {@code name-anchor} and stores it as a new version of an anchor firm. */
+@Component
+class AnchorVersions {
+    static final String ANCHOR = "anchor";
+    static final String PULLS = "pulls";
+    static final String FIRM = "firm";
+
+    private final AnchorTable table;
+    private final AnchorFirms anchors;
+    private final ActorRegister register;
+    private final Participation participation;
+    private final Organisations organisations;
+    private final Trail trail;
+    private final CurrentActor currentActor;
+    private final Clock clock;
+
+    AnchorVersions(AnchorTable table, AnchorFirms anchors, ActorRegister register, Participation participation, Organisations organisations, Trail trail, CurrentActor currentActor, Clock clock) {
+        this.table = table;
+        this.anchors = anchors;
+        this.register = register;
+        this.participation = participation;
+        this.organisations = organisations;
+        this.trail = trail;
+        this.currentActor = currentActor;
+        this.clock = clock;
+    }
+
+    static List<FormOption> options(List<RegisteredActor> firms) {
+        return firms.stream()
+                .map(it ->
+                        new FormOption(it.organisation().toString(), it.actor().name()))
+                .distinct()
+                .toList();
+    }
+
+    /** @param before the latest version, or null for a new anchor firm */
+    AnchorFirm add(UUID initiative, @Nullable AnchorFirm before, FormInput input) {
+        participation.mustTakePart(initiative, added(before, input.raw()));
+        NameAnchorForm form = input.validate(NameAnchorForm.class, answers -> errors(before, answers));
+        AnchorFirm now = new AnchorFirm(
+                before == null ? UUID.randomUUID() : before.id(),
+                before == null ? 1 : before.version() + 1,
+                initiative,
+                firm(form.anchor()),
+                Objects.requireNonNullElse(form.pulls(), List.<NameAnchorForm.Row>of()).stream()
+                        .map(it -> new AnchorFirm.Pull(firm(it.firm()), it.kind(), it.what(), it.yearly()))
+                        .toList(),
+                currentActor.person(),
+                clock.instant());
+        table.add(now);
+        register.contributors(now.initiative(), List.of(anchor(now.firm().name())));
+        trail.record(TrailEntry.of(AuditStream.initiative(now.initiative()), event(before, now))
+                .with("anchor", now.id().toString())
+                .with("firm", now.firm().name())
+                .with(
+                        "pulls",
+                        now.pulls().stream()
+                                .map(it -> it.firm().name())
+                                .distinct()
+                                .collect(Collectors.joining(", ")))
+                .changed("yearly", before == null ? null : before.yearly(), now.yearly()));
+        return anchors.versions(now.id()).get(0);
+    }
+
+    /** The firms in the answers that the previous version did not contain. */
+    private static Stream<String> added(@Nullable AnchorFirm before, ObjectNode sent) {
+        Set<String> there = before == null
+                ? Set.of()
+                : Stream.concat(
+                                Stream.of(before.firm()),
+                                before.pulls().stream().map(AnchorFirm.Pull::firm))
+                        .map(it -> it.id().toString())
+                        .collect(Collectors.toSet());
+        return Stream.concat(
+                        Stream.of(sent.path(ANCHOR)),
+                        sent.path(PULLS).valueStream().map(it -> it.path(FIRM)))
+                .map(it -> it.asString(""))
+                .filter(it -> !there.contains(it));
+    }
+
+    /** Marks the firm as an anchor in the register. */
+    private static ActorFacts anchor(String name) {
+        return new ActorFacts(name, ActorKind.FIRM, null, null, true, null, null, null, null);
+    }
+
+    private static String event(@Nullable AnchorFirm before, AnchorFirm now) {
+        if (now.pulls().isEmpty()) {
+            return "business.anchor-ended";
+        }
+        return before == null ? "business.anchor-named" : "business.anchor-changed";
+    }
+
+    private Need.Firm firm(UUID id) {
+        return new Need.Firm(id, organisations.name(id));
+    }
+
+    /** A new anchor firm needs at least one linked firm, and no firm is linked to itself. */
+    private static List<FieldError> errors(@Nullable AnchorFirm before, Answers answers) {
+        List<Answers> rows = answers.rows(PULLS);
+        if (before == null && rows.isEmpty()) {
+            return List.of(new FieldError(PULLS, "required", Map.of("kind", "list")));
+        }
+        String anchor = answers.text(ANCHOR).orElse("");
+        return new ArrayList<>(IntStream.range(0, rows.size())
+                .filter(i -> rows.get(i).text(FIRM).filter(anchor::equals).isPresent())
+                .mapToObj(i ->
+                        new FieldError("%s[%d].%s".formatted(PULLS, i, FIRM), "option", Map.of("kind", "pulls-itself")))
+                .toList());
+    }
+}

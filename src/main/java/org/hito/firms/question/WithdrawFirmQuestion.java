@@ -1,0 +1,84 @@
+package org.hito.firms.question;
+
+import java.time.Clock;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.springframework.http.HttpStatus;
+
+/** Withdraws a question to a firm. Its link stops working, and its task to call ends. */
+@CommandRoute(
+        name = "withdraw-firm-question",
+        summary = "Withdraw a question to a firm",
+        page = "/initiatives/{id}/needs/questions/{question}/withdraw",
+        api = "DELETE /api/initiatives/{id}/needs/questions/{question}",
+        operation = "firmQuestion_withdraw",
+        status = HttpStatus.NO_CONTENT,
+        notice = "business.asked.withdrawn")
+public class WithdrawFirmQuestion
+        implements ButtonCommand<WithdrawFirmQuestion.Reference, None>, SubjectLoader<WithdrawFirmQuestion.Reference> {
+
+    private static final String NOT_FOUND = "problem.question-not-found";
+
+    /** The question is loaded after the permission check, so that only the team learns whether it exists. */
+    public record Reference(Initiative initiative, UUID question) {}
+
+    private final FirmQuestionTable table;
+    private final InitiativeAccess access;
+    private final TeamAccess team;
+    private final FirmCalls calls;
+    private final Trail trail;
+    private final Clock clock;
+
+    WithdrawFirmQuestion(FirmQuestionTable table, InitiativeAccess access, TeamAccess team, FirmCalls calls, Trail trail, Clock clock) {
+        this.table = table;
+        this.access = access;
+        this.team = team;
+        this.calls = calls;
+        this.trail = trail;
+        this.clock = clock;
+    }
+
+    @Override
+    public Reference find(Target target) {
+        return new Reference(access.visible(target.id("problem.initiative-not-found")), target.id("question", NOT_FOUND));
+    }
+
+    @Override
+    public String page(Reference reference) {
+        return "/initiatives/" + reference.initiative().id() + "/needs";
+    }
+
+    @Override
+    public Permission permission(Reference reference) {
+        return team.permission(reference.initiative());
+    }
+
+    @Override
+    public None execute(Reference reference) {
+        FirmQuestion question = table.find(reference.question())
+                .filter(it -> it.initiative().equals(reference.initiative().id()))
+                .orElseThrow(() -> new NotFound(NOT_FOUND));
+        if (!table.close(question.id(), clock.instant())) {
+            throw new StateMoved("problem.question-closed");
+        }
+        table.withdraw(question.id());
+        calls.stop(question);
+        trail.record(TrailEntry.of(AuditStream.initiative(question.initiative()), "business.question-withdrawn")
+                .with("question", question.id().toString())
+                .with("firm", question.firm().name()));
+        return None.NONE;
+    }
+}

@@ -1,0 +1,52 @@
+package org.hito.organisation.contact;
+
+import java.util.List;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.organisation.register.EarlierContacts;
+import org.hito.organisation.register.Organisation;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+
+/** Erases the people whom a form named before Hito asked for consent. */
+@CommandRoute(
+        name = "erase-earlier-contacts",
+        summary = "Erase the people whom a form named before consent was asked for",
+        page = "/actors/{id}/earlier-contacts/erase",
+        operation = "contact_eraseEarlier",
+        notice = "actor.contact.erased",
+        back = "/actors/{id}/contacts")
+public class EraseEarlierContacts implements ButtonCommand<Organisation, EraseEarlierContacts.Earlier> {
+
+    /** The people of this kind that an organisation still has. */
+    public record Earlier(List<String> items) {}
+
+    private final Contacts contacts;
+    private final EarlierContacts earlier;
+    private final Trail trail;
+
+    EraseEarlierContacts(Contacts contacts, EarlierContacts earlier, Trail trail) {
+        this.contacts = contacts;
+        this.earlier = earlier;
+        this.trail = trail;
+    }
+
+    @Override
+    public Permission permission(Organisation organisation) {
+        return contacts.permission(organisation);
+    }
+
+    @Override
+    public Earlier execute(Organisation organisation) {
+        if (earlier.erase(organisation.id()) == 0) {
+            throw StateMoved.slip("problem.contact-erased");
+        }
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "actor.earlier-contacts-erased")
+                .with("organisation", organisation.id().toString())
+                .with("name", organisation.name()));
+        return new Earlier(List.of());
+    }
+}

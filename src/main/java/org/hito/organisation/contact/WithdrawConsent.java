@@ -1,0 +1,47 @@
+package org.hito.organisation.contact;
+
+import java.time.Clock;
+import org.hito.audit.Trail;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+
+/** Records that a contact person has withdrawn their consent. Nobody can see or reach the person afterwards. */
+@CommandRoute(
+        name = "withdraw-consent",
+        summary = "Record that a contact has withdrawn their consent, which hides the person's data",
+        page = "/contacts/{id}/withdraw",
+        operation = "contact_withdraw",
+        notice = "actor.contact.withdrawn")
+public class WithdrawConsent implements ButtonCommand<Contact, Contact> {
+
+    private final ContactTable table;
+    private final Contacts contacts;
+    private final ContactAccounts accounts;
+    private final Trail trail;
+    private final Clock clock;
+
+    WithdrawConsent(ContactTable table, Contacts contacts, ContactAccounts accounts, Trail trail, Clock clock) {
+        this.table = table;
+        this.contacts = contacts;
+        this.accounts = accounts;
+        this.trail = trail;
+        this.clock = clock;
+    }
+
+    /** Everybody who sees the contact may record it. */
+    @Override
+    public Permission permission(Contact contact) {
+        return Permission.granted()
+                .unless(contact.status() != Contact.Status.ACTIVE, () -> StateMoved.slip("problem.contact-withdrawn"));
+    }
+
+    @Override
+    public Contact execute(Contact contact) {
+        table.withdrawn(contact.id(), clock.instant());
+        accounts.end(contact);
+        trail.record(contacts.entry("actor.consent-withdrawn", contact));
+        return table.get(contact.id());
+    }
+}

@@ -1,0 +1,94 @@
+package org.hito.organisation.register;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.hito.command.CommandRoute;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.StartFormPage;
+import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.Topic;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.ui.Model;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Replaces an organisation's data in the register. */
+@CommandRoute(
+        name = "register-actor",
+        summary = "Replace an organisation's data",
+        page = "/actors/{id}/change",
+        api = "PUT /api/actors/{id}",
+        operation = "actor_change",
+        notice = "actor.changed")
+@CommandForm(title = "actor.change.title", button = "actor.change.do", branching = true)
+public class ChangeOrganisation implements FormCommand<Organisation, Organisation> {
+
+    private final Organisations organisations;
+    private final OrganisationForm form;
+    private final ApplicationEventPublisher events;
+    private final JsonMapper json;
+
+    ChangeOrganisation(Organisations organisations, OrganisationForm form, ApplicationEventPublisher events, JsonMapper json) {
+        this.organisations = organisations;
+        this.form = form;
+        this.events = events;
+        this.json = json;
+    }
+
+    @Override
+    public Permission permission(Organisation organisation) {
+        return organisations.permission();
+    }
+
+    /** Each organisation has its own draft of the form. */
+    @Override
+    public TaskForms.Handed adjust(TaskForms.Handed blank, Organisation organisation) {
+        return blank.on(new Topic(null, null)).about(organisation.id(), formData(organisation));
+    }
+
+    /** The organisation's current data as answers to the form. */
+    public ObjectNode formData(Organisation organisation) {
+        Map<String, @Nullable Object> facts = OrganisationTable.facts(organisation);
+        facts.put(
+                "taxId",
+                organisation.taxId() == null ? null : organisation.taxId().toString());
+        facts.values().removeIf(Objects::isNull);
+        if (organisation.kind() != ActorKind.FIRM) {
+            facts.keySet().removeAll(List.of("size", "chainLinks", "anchor"));
+        }
+        return json.valueToTree(facts);
+    }
+
+    @Override
+    public StartFormPage.Around layout(StartFormPage.Around standard, Organisation organisation, Model model) {
+        return form.warnOfSimilar(standard, name -> newlySimilar(organisation, name));
+    }
+
+    /** Leaves out the organisations that are similar to the current name too: the user was warned of those before. */
+    private List<Organisation> newlySimilar(Organisation organisation, String name) {
+        if (name.equals(organisation.name())) {
+            return List.of();
+        }
+        List<Organisation> before = organisations.similar(organisation);
+        return organisations.similar(name).stream()
+                .filter(it -> !it.id().equals(organisation.id()) && !before.contains(it))
+                .toList();
+    }
+
+    @Override
+    public Organisation execute(Organisation before, FormInput input) {
+        if (organisations.mergedInto(before.id()).isPresent()) {
+            throw StateMoved.slip("problem.merged-already", before.name());
+        }
+        Organisation after = form.validate(input, before.id());
+        organisations.change(before, after);
+        events.publishEvent(new OrganisationCorrected(before.id()));
+        return after;
+    }
+}

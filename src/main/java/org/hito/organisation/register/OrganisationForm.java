@@ -1,0 +1,64 @@
+package org.hito.organisation.register;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Function;
+import org.hito.form.FieldError;
+import org.hito.platform.TaxId;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.StartFormPage;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** The rules and warnings of the form {@code register-actor}, which registers or changes an organisation. */
+@Component
+class OrganisationForm {
+
+    private final OrganisationTable table;
+    private final MessageSource messages;
+
+    OrganisationForm(OrganisationTable table, MessageSource messages) {
+        this.table = table;
+        this.messages = messages;
+    }
+
+    /** Locks the register first, so that a tax id cannot be given to two organisations. */
+    Organisation validate(FormInput input, UUID id) {
+        table.lock();
+        return input.validate(RegisterActorForm.class, answers -> wrong(answers, id)).organisation(id);
+    }
+
+    /** Asks the user before saving whether one of the similar organisations is meant. */
+    StartFormPage.Around warnOfSimilar(StartFormPage.Around page, Function<String, List<Organisation>> similarTo) {
+        return page.warning(
+                "actor.similar.other",
+                data -> similarTo.apply(data.path("name").asString("")).stream().map(this::warning).toList());
+    }
+
+    private StartFormPage.Around.Warning warning(Organisation similar) {
+        TaxId taxId = similar.taxId();
+        return new StartFormPage.Around.Warning(
+                text("actor.similar.registered", similar.name(), taxId == null ? 0 : 1, taxId == null ? "" : taxId),
+                new StartFormPage.Around.Crumb("/actors/" + similar.id(), text("actor.similar.look")),
+                "name");
+    }
+
+    private String text(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+
+    private List<FieldError> wrong(Answers answers, UUID id) {
+        List<FieldError> errors = new ArrayList<>();
+        answers.text("taxId").ifPresent(taxId -> {
+            TaxIdRule.wrong(taxId).ifPresent(errors::add);
+            TaxId.read(taxId)
+                    .flatMap(typed -> table.byTaxId(typed.taxId()))
+                    .filter(other -> !other.id().equals(id))
+                    .ifPresent(other -> errors.add(TaxIdRule.taken(other.name())));
+        });
+        return errors;
+    }
+}

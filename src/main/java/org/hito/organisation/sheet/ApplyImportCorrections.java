@@ -1,0 +1,79 @@
+package org.hito.organisation.sheet;
+
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.Target;
+import org.hito.organisation.register.Organisations;
+import org.hito.platform.BadInput;
+import org.hito.platform.Permission;
+import org.jspecify.annotations.Nullable;
+
+/** Corrects registered organisations with the values from an uploaded file. */
+@CommandRoute(
+        name = "apply-import-corrections",
+        summary = "Correct the register with the file's values; 409 if no such line is left",
+        page = "/actors/imports/{id}/corrections",
+        api = "POST /api/actor-imports/{id}/corrections",
+        operation = "import_correct",
+        optionalBody = true,
+        notice = "actor.import.corrected",
+        errors = CommandRoute.Errors.ALL)
+public class ApplyImportCorrections
+        implements InputCommand<ActorImport, ApplyImportCorrections.SentCorrections, ActorImport> {
+
+    private static final Pattern FIELD = Pattern.compile(
+            "([0-9]{1,7})[.](" + Arrays.stream(Column.values()).map(Enum::name).collect(Collectors.joining("|")) + ")");
+
+    /** @param take the lines and columns to apply; all of them if omitted */
+    public record SentCorrections(@Nullable List<FileCorrections.Taken> take) {}
+
+    private final FileCorrections corrections;
+    private final Organisations organisations;
+
+    ApplyImportCorrections(FileCorrections corrections, Organisations organisations) {
+        this.corrections = corrections;
+        this.organisations = organisations;
+    }
+
+    @Override
+    public Permission permission(ActorImport file) {
+        return organisations.permission();
+    }
+
+    @Override
+    public ActorImport execute(ActorImport file, SentCorrections input, InputCheck check) {
+        return corrections.take(file.id(), input.take());
+    }
+
+    /** The page sends {@code all}, or the line and column of each chosen field, as in {@code take=12.SIZE}. */
+    @Override
+    public SentCorrections fromPage(Target target) {
+        return new SentCorrections(
+                Boolean.parseBoolean(target.parameter("all")) ? null : taken(target.parameters().getOrDefault("take", List.of())));
+    }
+
+    private static List<FileCorrections.Taken> taken(List<String> take) {
+        Map<Integer, Set<Column>> lines = new TreeMap<>();
+        for (String each : take) {
+            Matcher field = FIELD.matcher(each);
+            if (!field.matches()) {
+                throw new BadInput("problem.actor-import-no-correction");
+            }
+            lines.computeIfAbsent(Integer.valueOf(field.group(1)), it -> EnumSet.noneOf(Column.class))
+                    .add(Column.valueOf(field.group(2)));
+        }
+        return lines.entrySet().stream()
+                .map(it -> new FileCorrections.Taken(it.getKey(), it.getValue()))
+                .toList();
+    }
+}

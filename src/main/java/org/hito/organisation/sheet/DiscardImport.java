@@ -1,0 +1,48 @@
+package org.hito.organisation.sheet;
+
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.organisation.register.Organisations;
+import org.hito.platform.Permission;
+import org.springframework.http.HttpStatus;
+
+/** Deletes an uploaded file that has not been imported. */
+@CommandRoute(
+        name = "discard-import",
+        summary = "Delete an uploaded file that has not been imported",
+        page = "/actors/imports/{id}/discard",
+        api = "DELETE /api/actor-imports/{id}",
+        operation = "import_discard",
+        status = HttpStatus.NO_CONTENT,
+        notice = "actor.import.discarded",
+        back = "/actors/imports")
+public class DiscardImport implements ButtonCommand<ActorImport, None> {
+
+    private final ActorImports imports;
+    private final Organisations organisations;
+    private final ImportTable table;
+    private final BroughtFiles files;
+
+    DiscardImport(ActorImports imports, Organisations organisations, ImportTable table, BroughtFiles files) {
+        this.imports = imports;
+        this.organisations = organisations;
+        this.table = table;
+        this.files = files;
+    }
+
+    @Override
+    public Permission permission(ActorImport file) {
+        return organisations.permission();
+    }
+
+    @Override
+    public None execute(ActorImport file) {
+        table.lock(file.id());
+        ActorImport locked = imports.get(file.id());
+        ActorImports.mustBeOpen(locked);
+        table.drop(locked.id());
+        files.forget(locked.file());
+        return None.NONE;
+    }
+}
