@@ -48,7 +48,6 @@ public class RequestOverride implements InputCommand<ClusterService, SentOverrid
 
     private static final List<String> TEAM = List.of("director", "professional");
 
-    private final ServiceTable services;
     private final DeliveryTable deliveries;
     private final OverrideTable overrides;
     private final OnceInAWindow window;
@@ -63,22 +62,7 @@ public class RequestOverride implements InputCommand<ClusterService, SentOverrid
     private final MessageSource texts;
     private final Clock clock;
 
-    RequestOverride(
-            ServiceTable services,
-            DeliveryTable deliveries,
-            OverrideTable overrides,
-            OnceInAWindow window,
-            TeamAccess access,
-            Initiatives initiatives,
-            PutToVote council,
-            Successions successions,
-            ServiceTrail trail,
-            Notices notices,
-            CurrentActor currentActor,
-            Moments moments,
-            MessageSource texts,
-            Clock clock) {
-        this.services = services;
+    RequestOverride(DeliveryTable deliveries, OverrideTable overrides, OnceInAWindow window, TeamAccess access, Initiatives initiatives, PutToVote council, Successions successions, ServiceTrail trail, Notices notices, CurrentActor currentActor, Moments moments, MessageSource texts, Clock clock) {
         this.deliveries = deliveries;
         this.overrides = overrides;
         this.window = window;
