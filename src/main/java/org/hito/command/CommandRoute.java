@@ -9,7 +9,8 @@ import org.springframework.stereotype.Component;
 
 /**
  * Declares a {@link Command} as a bean and says where it is served. A path variable may name its type, as in
- * {@code {id:uuid}} or {@code {number:int}}; a value of another type is then a bad request.
+ * {@code {id:uuid}} or {@code {number:int}}; a value of another type is then a bad request. A variable such as
+ * {@code {year:number}} is documented as an integer, but its {@link SubjectLoader} parses it and answers 404 if it is none.
  */
 @Documented
 @Component

@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.RequestMethod;
  */
 public record Route(RequestMethod method, String path, Map<String, Class<?>> variables) {
 
-    private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)(?::(uuid|int))?}");
+    private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)(?::(uuid|int|number))?}");
 
     /** @param declaration such as {@code PUT /api/people/{id:uuid}} */
     static Route parse(String declaration) {
@@ -30,14 +30,18 @@ public record Route(RequestMethod method, String path, Map<String, Class<?>> var
         if (name == null) {
             return String.class;
         }
-        return name.equals("uuid") ? UUID.class : Integer.class;
+        return switch (name) {
+            case "uuid" -> UUID.class;
+            case "int" -> Integer.class;
+            default -> int.class;
+        };
     }
 
     /** The target of a request to this route. A variable of the wrong type is a bad request. */
     public Target target(HttpServletRequest request) {
         Target target = Target.of(request);
         variables.forEach((name, type) -> {
-            if (type != String.class) {
+            if (type == UUID.class || type == Integer.class) {
                 new SimpleTypeConverter().convertIfNecessary(target.text(name), type);
             }
         });

@@ -50,7 +50,7 @@ public class FormSubmission {
     }
 
     /** @param between what is wrong between answers, asked of those that are right by themselves: people mend all at once */
-    Accepted accept(
+    public Accepted accept(
             FormSchema schema,
             ObjectNode sent,
             @Nullable ObjectNode initial,
