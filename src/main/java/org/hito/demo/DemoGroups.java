@@ -7,6 +7,7 @@ import org.hito.demo.Story.Gathering;
 import org.hito.project.group.FormWorkingGroup;
 import org.hito.project.register.WorkingGroup;
 import org.hito.project.register.WorkingGroups;
+import org.hito.workflow.task.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -19,15 +20,15 @@ class DemoGroups {
 
     private final DemoActs acts;
     private final DemoInitiatives initiatives;
-    private final FormWorkingGroup form;
+    private final FormCommands commands;
     private final WorkingGroups groups;
     private final JsonMapper json;
 
     DemoGroups(
-            DemoActs acts, DemoInitiatives initiatives, FormWorkingGroup form, WorkingGroups groups, JsonMapper json) {
+            DemoActs acts, DemoInitiatives initiatives, FormCommands commands, WorkingGroups groups, JsonMapper json) {
         this.acts = acts;
         this.initiatives = initiatives;
-        this.form = form;
+        this.commands = commands;
         this.groups = groups;
         this.json = json;
     }
@@ -39,7 +40,7 @@ class DemoGroups {
                         .map(it -> new Act(
                                 it.by(),
                                 it.day(),
-                                () -> form.submitted(initiatives.named(it.initiative()), answers(it))))
+                                () -> commands.submit(FormWorkingGroup.class, initiatives.named(it.initiative()), answers(it))))
                         .toList());
     }
 

@@ -8,6 +8,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.command.SentAct;
+import org.hito.command.Target;
 import org.hito.council.advisory.CloseConsultation;
 import org.hito.council.advisory.Consultations;
 import org.hito.council.body.BodyKind;
@@ -18,6 +21,7 @@ import org.hito.creation.registration.RegisterInitiativeStart;
 import org.hito.demo.Story.Cast;
 import org.hito.demo.Story.Life;
 import org.hito.demo.Story.Step;
+import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.InboxTasks;
 import org.hito.workflow.task.MyTasks.TaskView;
 import org.hito.workflow.task.TaskRow;
@@ -54,7 +58,7 @@ class DemoLife {
     private final DemoActs acts;
     private final DemoTexts texts;
     private final DemoInitiatives initiatives;
-    private final RegisterInitiativeStart register;
+    private final FormCommands commands;
     private final InboxTasks tasks;
     private final DemoVotes votes;
     private final DemoBodies bodies;
@@ -62,15 +66,14 @@ class DemoLife {
     private final Consultations consultations;
     private final CloseConsultation endOpinions;
     private final Recuse recuse;
-    private final HoldInitiative hold;
-    private final ResumeInitiative resume;
+    private final Commands runner;
     private final JsonMapper json;
 
     DemoLife(
             DemoActs acts,
             DemoTexts texts,
             DemoInitiatives initiatives,
-            RegisterInitiativeStart register,
+            FormCommands commands,
             InboxTasks tasks,
             DemoVotes votes,
             DemoBodies bodies,
@@ -78,13 +81,12 @@ class DemoLife {
             Consultations consultations,
             CloseConsultation endOpinions,
             Recuse recuse,
-            HoldInitiative hold,
-            ResumeInitiative resume,
+            Commands runner,
             JsonMapper json) {
         this.acts = acts;
         this.texts = texts;
         this.initiatives = initiatives;
-        this.register = register;
+        this.commands = commands;
         this.tasks = tasks;
         this.votes = votes;
         this.bodies = bodies;
@@ -92,8 +94,7 @@ class DemoLife {
         this.consultations = consultations;
         this.endOpinions = endOpinions;
         this.recuse = recuse;
-        this.hold = hold;
-        this.resume = resume;
+        this.runner = runner;
         this.json = json;
     }
 
@@ -153,7 +154,7 @@ class DemoLife {
     private boolean play(Life life, Step step, int done) {
         if (step.what().equals(REGISTER)) {
             ObjectNode registration = (ObjectNode) texts.spoken(life.registration(), life.words(), acts.today());
-            acts.as(DIRECTOR, () -> register.submitted(registration, true));
+            acts.as(DIRECTOR, () -> commands.submit(RegisterInitiativeStart.class, RegisterInitiativeStart.demonstration(), registration));
             return true;
         }
         UUID initiative = initiatives.named(life.registration().path("name").asString());
@@ -179,8 +180,8 @@ class DemoLife {
             case "end-opinions" -> endOpinions.byDirector(asked(initiative), grounds);
             case "recuse" ->
                 recuse.execute(votes.open(initiative, null).orElseThrow().id(), grounds);
-            case "hold" -> hold.execute(initiative, grounds, step.untilDate());
-            case "resume" -> resume.execute(initiative, grounds);
+            case "hold" -> runner.run(HoldInitiative.class, Target.of(initiative), SentAct.of(grounds, Objects.toString(step.untilDate(), "")));
+            case "resume" -> runner.run(ResumeInitiative.class, Target.of(initiative), SentAct.of(grounds, null));
             default -> throw new IllegalStateException("The demonstration knows no step " + step.what());
         }
     }

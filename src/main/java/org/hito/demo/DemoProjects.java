@@ -16,6 +16,7 @@ import org.hito.project.money.RecordSpending;
 import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.project.register.GateDeciders;
 import org.hito.project.register.Projects;
+import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.InboxTasks;
 import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +41,7 @@ class DemoProjects {
 
     private final DemoActs acts;
     private final DemoTexts texts;
-    private final ProposeProjectStart propose;
-    private final RecordSpending spend;
+    private final FormCommands commands;
     private final InboxTasks tasks;
     private final DemoVotes votes;
     private final CloseConsultation endOpinions;
@@ -55,8 +55,7 @@ class DemoProjects {
     DemoProjects(
             DemoActs acts,
             DemoTexts texts,
-            ProposeProjectStart propose,
-            RecordSpending spend,
+            FormCommands commands,
             InboxTasks tasks,
             DemoVotes votes,
             CloseConsultation endOpinions,
@@ -68,8 +67,7 @@ class DemoProjects {
             JsonMapper json) {
         this.acts = acts;
         this.texts = texts;
-        this.propose = propose;
-        this.spend = spend;
+        this.commands = commands;
         this.tasks = tasks;
         this.votes = votes;
         this.endOpinions = endOpinions;
@@ -137,7 +135,7 @@ class DemoProjects {
         if (told.has(GROUP)) {
             told.put(GROUP, groups.id(initiative, told.path(GROUP).asString()).toString());
         }
-        acts.run(venture.by(), () -> propose.submitted(initiative, told));
+        acts.run(venture.by(), () -> commands.submit(ProposeProjectStart.class, initiative, told));
     }
 
     /** @param decided at a gate, else null */
@@ -203,9 +201,9 @@ class DemoProjects {
         String day = acts.today().toString();
         all.forEach(it -> acts.run(
                 DIRECTOR,
-                () -> spend.submitted(project, (ObjectNode) acts.withEvidence(
+                () -> commands.submit(RecordSpending.class, project, (ObjectNode) acts.withEvidence(
                         it.put("spentOn", day),
                         initiative,
-                        spend.handed(project).reference()))));
+                        commands.form(RecordSpending.class, project).reference()))));
     }
 }

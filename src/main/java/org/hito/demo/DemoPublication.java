@@ -11,6 +11,7 @@ import org.hito.operation.outreach.RecordCommunication;
 import org.hito.publication.version.PageVersion;
 import org.hito.publication.version.PreparePage;
 import org.hito.publication.version.SubmitPage;
+import org.hito.workflow.task.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
@@ -27,19 +28,19 @@ class DemoPublication {
     private final DemoInitiatives initiatives;
     private final PreparePage prepare;
     private final SubmitPage submit;
-    private final RecordCommunication record;
+    private final FormCommands commands;
 
     DemoPublication(
             DemoActs acts,
             DemoInitiatives initiatives,
             PreparePage prepare,
             SubmitPage submit,
-            RecordCommunication record) {
+            FormCommands commands) {
         this.acts = acts;
         this.initiatives = initiatives;
         this.prepare = prepare;
         this.submit = submit;
-        this.record = record;
+        this.commands = commands;
     }
 
     Way of(Telling told) {
@@ -51,7 +52,8 @@ class DemoPublication {
     }
 
     private void spoken(String initiative, Spoken it) {
-        record.submitted(
+        commands.submit(
+                RecordCommunication.class,
                 initiatives.named(initiative),
                 it.data().deepCopy().put("day", it.day().toString()));
     }

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.demo.DatedActs.Act;
 import org.hito.demo.Story.Cast;
 import org.hito.demo.Story.Finding;
@@ -15,6 +17,7 @@ import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
 import org.hito.results.measurement.RecordLines;
 import org.hito.results.measurement.RecordMeasurement;
+import org.hito.workflow.task.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
@@ -28,12 +31,8 @@ class DemoResults {
     private final DemoActors actors;
     private final DemoInitiatives initiatives;
     private final Indicators indicators;
-    private final DefineIndicator define;
-    private final DesignEvaluation design;
-    private final AddTargets aim;
-    private final ChangeBaseline change;
-    private final RecordMeasurement record;
-    private final RecordLines lines;
+    private final FormCommands commands;
+    private final Commands runner;
     private final DemoVotes votes;
 
     DemoResults(
@@ -41,23 +40,15 @@ class DemoResults {
             DemoActors actors,
             DemoInitiatives initiatives,
             Indicators indicators,
-            DefineIndicator define,
-            DesignEvaluation design,
-            AddTargets aim,
-            ChangeBaseline change,
-            RecordMeasurement record,
-            RecordLines lines,
+            FormCommands commands,
+            Commands runner,
             DemoVotes votes) {
         this.acts = acts;
         this.actors = actors;
         this.initiatives = initiatives;
         this.indicators = indicators;
-        this.define = define;
-        this.design = design;
-        this.aim = aim;
-        this.change = change;
-        this.record = record;
-        this.lines = lines;
+        this.commands = commands;
+        this.runner = runner;
         this.votes = votes;
     }
 
@@ -76,12 +67,12 @@ class DemoResults {
     private void act(Finding it, UUID initiative) {
         switch (it.what()) {
             case "register" -> actors.bring();
-            case "firms" -> lines.execute(initiative, text(it), null);
-            case "indicator" -> define.submitted(initiative, it.data());
-            case "design" -> design.submitted(initiative, it.data());
-            case "targets" -> aim.submitted(named(initiative, it), it.data());
+            case "firms" -> runner.run(RecordLines.class, Target.of(initiative), new RecordLines.SentLines(text(it), null));
+            case "indicator" -> commands.submit(DefineIndicator.class, initiative, it.data());
+            case "design" -> commands.submit(DesignEvaluation.class, initiative, it.data());
+            case "targets" -> commands.submit(AddTargets.class, named(initiative, it), it.data());
             case "measurement" -> measured(initiative, it);
-            case "change" -> change.submitted(named(initiative, it), it.data());
+            case "change" -> commands.submit(ChangeBaseline.class, named(initiative, it), it.data());
             default -> throw new IllegalStateException("The demonstration knows no finding " + it.what());
         }
     }
@@ -101,8 +92,8 @@ class DemoResults {
     private void measured(UUID initiative, Finding it) {
         UUID indicator = named(initiative, it);
         ObjectNode data = (ObjectNode) acts.withEvidence(
-                it.data(), initiative, record.handed(indicator).reference());
-        record.submitted(indicator, data.put("day", it.day().toString()));
+                it.data(), initiative, commands.form(RecordMeasurement.class, indicator).reference());
+        commands.submit(RecordMeasurement.class, indicator, data.put("day", it.day().toString()));
     }
 
     private UUID named(UUID initiative, Finding it) {

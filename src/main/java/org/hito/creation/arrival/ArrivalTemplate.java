@@ -8,6 +8,7 @@ import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
+import org.hito.workflow.task.FormCommands;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -20,20 +21,20 @@ public class ArrivalTemplate {
 
     private static final int WIDE = 30;
 
-    private final BringInInitiativeStart start;
     private final ArrivalExample example;
     private final MessageSource texts;
+    private final FormCommands forms;
 
-    ArrivalTemplate(BringInInitiativeStart start, ArrivalExample example, MessageSource texts) {
-        this.start = start;
+    ArrivalTemplate(ArrivalExample example, MessageSource texts, FormCommands forms) {
         this.example = example;
         this.texts = texts;
+        this.forms = forms;
     }
 
     public void write(OutputStream to) throws IOException {
         ObjectNode example = this.example.today();
         try (Workbook workbook = new Workbook(to, "Hito", "1.0")) {
-            List<SheetPart> parts = SheetPart.of(start.handed().schema(), text("creation.arrival.sheet"));
+            List<SheetPart> parts = SheetPart.of(forms.form(BringInInitiativeStart.class, null).schema(), text("creation.arrival.sheet"));
             for (SheetPart part : parts) {
                 Worksheet sheet = workbook.newWorksheet(part.name());
                 headings(sheet, part.fields());

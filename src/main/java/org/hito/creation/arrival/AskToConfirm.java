@@ -8,6 +8,8 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
 import org.hito.council.item.ComposedLines;
 import org.hito.council.item.ComposedTitles;
 import org.hito.council.item.ItemKind;
@@ -25,13 +27,17 @@ import org.hito.platform.web.Moments;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Asks the council once whether an initiative that came from elsewhere stands where its director says. */
-@Component
-public class AskToConfirm implements ComposedTitles {
+/** Asks the council to confirm the phase of an initiative that was brought in. The director asks again after a rejection, or if there was no council before. */
+@CommandRoute(
+        name = "ask-to-confirm-arrival",
+        summary = "Ask the council again to confirm an initiative that was brought in",
+        page = "/initiatives/{id}/arrival/ask",
+        operation = "arrival_ask",
+        notice = "creation.arrival.asked")
+public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, ComposedTitles {
 
     private final ArrivalRegister arrivals;
     private final Initiatives initiatives;
@@ -61,24 +67,28 @@ public class AskToConfirm implements ComposedTitles {
         this.texts = texts;
     }
 
-    /** Leave for the director, once there is a council and it has nothing of this before it. */
-    public Permission permission(Initiative initiative, Arrival arrival) {
+    @Override
+    public Permission permission(ArrivalSubject subject) {
+        Initiative initiative = subject.initiative();
+        Arrival arrival = subject.arrival();
         return access.permission(initiative, TeamRole.DIRECTOR)
                 .and(initiative.status().work())
                 .unless(!arrival.confirmation().canBeAsked(), () -> StateMoved.slip("problem.arrival-asked"))
                 .unless(council(initiative) == null, () -> new StateMoved("problem.arrival-no-council"));
     }
 
-    /** Asks again after the council said no, or for the first time where there was none before. */
-    @Transactional
-    public void again(UUID id) {
-        access.visible(id);
-        Initiative initiative = initiatives.change(id, it -> {
-            permission(it, arrivals.of(id).orElseThrow(NotBroughtIn::new)).require();
+    @Override
+    public Arrival execute(ArrivalSubject subject) {
+        UUID id = subject.initiative().id();
+        ArrivalSubject locked = initiatives.change(id, it -> {
+            // Checked again under the lock, so that two requests cannot both open a vote.
+            ArrivalSubject current = new ArrivalSubject(it, arrivals.of(id).orElse(null));
+            permission(current).require();
             it.decidedBy(Objects.requireNonNull(council(it)));
-            return it;
+            return current;
         });
-        execute(initiative.id());
+        putToVote(locked.initiative(), locked.arrival());
+        return arrivals.of(id).orElseThrow();
     }
 
     /** Asks by itself, unless the director was faster. */
@@ -95,7 +105,7 @@ public class AskToConfirm implements ComposedTitles {
             return waits;
         });
         if (asks) {
-            execute(id);
+            ask(id);
         }
     }
 
@@ -105,9 +115,12 @@ public class AskToConfirm implements ComposedTitles {
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
-    public void execute(UUID id) {
-        Initiative initiative = initiatives.get(id);
-        Arrival arrival = arrivals.of(id).orElseThrow();
+    public void ask(UUID id) {
+        putToVote(initiatives.get(id), arrivals.of(id).orElseThrow());
+    }
+
+    private void putToVote(Initiative initiative, Arrival arrival) {
+        UUID id = initiative.id();
         UUID item = council.execute(new Question(
                 Objects.requireNonNull(initiative.body()),
                 ItemKind.STRATEGIC,

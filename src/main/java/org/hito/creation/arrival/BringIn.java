@@ -85,7 +85,7 @@ class BringIn {
             turn.announce(new InitiativeFormalised(id));
         }
         if (registration.body() != null) {
-            askToConfirm.execute(id);
+            askToConfirm.ask(id);
         }
         return initiatives.get(id);
     }

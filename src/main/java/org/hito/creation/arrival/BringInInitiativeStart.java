@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.command.Redirect;
 import org.hito.creation.phase.DatesOfMilestones;
 import org.hito.creation.phase.TeamOptions;
 import org.hito.creation.registration.AroundInitiative;
@@ -19,83 +21,71 @@ import org.hito.initiative.MilestonePlan;
 import org.hito.initiative.Phase;
 import org.hito.initiative.Registration;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.command.SentForm;
-import org.hito.workflow.task.StartForm;
-import org.hito.workflow.task.StartForms;
+import org.hito.workflow.task.FormSubmission;
+import org.hito.workflow.task.StartFormPage;
 import org.hito.workflow.task.TaskForms;
-import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.http.HttpStatus;
+import org.springframework.ui.Model;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The form with which a director brings in an initiative that lives already. */
-@Component
-public class BringInInitiativeStart implements StartForm {
+/** A director brings in an initiative that already exists elsewhere, and directs it from then on. */
+@CommandRoute(
+        name = "bring-in-initiative",
+        summary = "Bring in an existing initiative in its current phase",
+        page = "/initiatives/brought-in",
+        operation = "arrival_bringIn",
+        status = HttpStatus.CREATED,
+        notice = "creation.arrival.done",
+        back = "/initiatives")
+@CommandForm(title = "creation.arrival.bring",
+        lead = "creation.arrival.bring.lead",
+        backLabel = "initiative.list.title",
+        branching = true)
+public class BringInInitiativeStart implements FormCommand<None, Initiative> {
 
-    private static final String FORM = "bring-in-initiative";
-
-    private final StartForms forms;
     private final BringIn bringIn;
     private final DatesOfMilestones dates;
     private final AroundInitiative around;
     private final TeamOptions team;
     private final People people;
     private final JsonMapper json;
+    private final FormSubmission submission;
+    private final KnownNames known;
 
-    BringInInitiativeStart(
-            StartForms forms,
-            BringIn bringIn,
-            DatesOfMilestones dates,
-            AroundInitiative around,
-            TeamOptions team,
-            People people,
-            JsonMapper json) {
-        this.forms = forms;
+    BringInInitiativeStart(BringIn bringIn, DatesOfMilestones dates, AroundInitiative around, TeamOptions team, People people, JsonMapper json, FormSubmission submission, KnownNames known) {
         this.bringIn = bringIn;
         this.dates = dates;
         this.around = around;
         this.team = team;
         this.people = people;
         this.json = json;
+        this.submission = submission;
+        this.known = known;
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public Permission permission(None none) {
+        return Permission.granted().unless(!people.current().has(Role.DIRECTOR), () -> new NotAllowed("problem.not-a-director"));
     }
 
     @Override
-    public FormPrefill prefill(@Nullable UUID initiative) {
-        if (!people.current().has(Role.DIRECTOR)) {
-            throw new NotAllowed("problem.not-a-director");
-        }
+    public FormPrefill prefill(None none) {
         ObjectNode data = json.createObjectNode();
         team.first(Role.PROFESSIONAL).ifPresent(it -> data.put("professional", it));
         team.first(Role.SECRETARY).ifPresent(it -> data.put("secretary", it));
         return new FormPrefill(data, team.all());
     }
 
-    /** The form as it is handed out to the acting person. */
-    public TaskForms.Handed handed() {
-        return forms.handed(FORM, null);
-    }
-
-    /** What a client sent, which may hold the data of the form and nothing else. */
-    @Transactional
-    public Initiative submitted(SentForm sent) {
-        handed();
-        return submitted(forms.data(FORM, sent));
-    }
-
-    /** Holds what was sent against the form and brings the initiative in; the acting person directs it. */
-    @Transactional
-    public Initiative submitted(ObjectNode sent) {
-        StartForms.Filled<BringInInitiativeForm> filled =
-                forms.accept(handed(), sent, null, BringInInitiativeForm.class, this::wrongDays);
-        BringInInitiativeForm form = filled.form();
+    @Override
+    public Initiative execute(None none, FormInput input) {
+        BringInInitiativeForm form = input.validate(BringInInitiativeForm.class, this::wrongDays);
         Registration registration = new Registration(
                 form.name(),
                 form.economicActivity(),
@@ -106,13 +96,29 @@ public class BringInInitiativeStart implements StartForm {
                 around.member(form.professional(), Role.PROFESSIONAL),
                 around.member(form.secretary(), Role.SECRETARY),
                 false);
-        return bringIn.execute(registration, people.current().id(), form, filled.data());
+        return bringIn.execute(registration, people.current().id(), form, input.data());
     }
 
-    /** Everything that keeps these answers from being taken; nothing is changed. */
-    List<FieldError> wrong(ObjectNode answers) {
+    @Override
+    public StartFormPage.Around layout(StartFormPage.Around standard, None none, Model model) {
+        model.addAttribute("before", "creation/arrival-file :: offer");
+        return standard.warning(known::warnings);
+    }
+
+    @Override
+    public Redirect redirect(None none, Initiative created, Redirect standard) {
+        return standard.to("/initiatives/" + created.id() + "/arrival");
+    }
+
+    @Override
+    public String location(Initiative created) {
+        return "/api/initiatives/" + created.id();
+    }
+
+    /** The errors that these answers would be rejected with. Changes nothing. */
+    List<FieldError> errors(TaskForms.Handed form, ObjectNode answers) {
         try {
-            forms.accept(handed(), answers, null, BringInInitiativeForm.class, this::wrongDays);
+            submission.accept(form.schema(), answers, form.initial(), null, this::wrongDays);
             return List.of();
         } catch (FormInvalid invalid) {
             return invalid.fieldErrors();

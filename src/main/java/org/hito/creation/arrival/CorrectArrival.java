@@ -12,6 +12,8 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
 import org.hito.council.round.RoundsOfInitiative;
 import org.hito.creation.phase.DatesOfMilestones;
 import org.hito.creation.phase.LifecycleTurn;
@@ -22,27 +24,28 @@ import org.hito.initiative.MilestonePlan;
 import org.hito.initiative.Phase;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.BadInput;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * The director corrects where an initiative stood and what lay behind it, until the council has confirmed it. What was said before
- * stays on record. A question that the council has before it is taken back, and asked again as it is right.
- */
-@Component
-public class CorrectArrival extends StartForms.About<Arrival> {
+/** The director corrects the phase and the past milestones of an initiative that was brought in, until the council has confirmed them. The earlier values stay in the audit log. An open vote is withdrawn and opened again with the corrected values. */
+@CommandRoute(
+        name = "correct-arrival",
+        summary = "Correct the phase and past milestones of an initiative that was brought in",
+        page = "/initiatives/{id}/arrival/correction",
+        operation = "arrival_correct")
+@CommandForm(title = "creation.arrival.correction",
+        lead = "creation.arrival.correction.lead",
+        branching = true)
+public class CorrectArrival implements FormCommand<ArrivalSubject, Arrival> {
 
     private static final String PHASE = "phase";
 
@@ -58,20 +61,7 @@ public class CorrectArrival extends StartForms.About<Arrival> {
     private final MessageSource texts;
     private final JsonMapper json;
 
-    CorrectArrival(
-            StartForms forms,
-            ArrivalRegister arrivals,
-            InitiativeAccess access,
-            PlaceAnew place,
-            ArrivalCorrections corrections,
-            AskToConfirm ask,
-            RoundsOfInitiative rounds,
-            LifecycleTurn turn,
-            PassedDays days,
-            DatesOfMilestones dates,
-            MessageSource texts,
-            JsonMapper json) {
-        super(forms);
+    CorrectArrival(ArrivalRegister arrivals, InitiativeAccess access, PlaceAnew place, ArrivalCorrections corrections, AskToConfirm ask, RoundsOfInitiative rounds, LifecycleTurn turn, PassedDays days, DatesOfMilestones dates, MessageSource texts, JsonMapper json) {
         this.arrivals = arrivals;
         this.access = access;
         this.place = place;
@@ -86,14 +76,14 @@ public class CorrectArrival extends StartForms.About<Arrival> {
     }
 
     @Override
-    public String formId() {
-        return "correct-arrival";
+    public Permission permission(ArrivalSubject subject) {
+        return access.permission(subject.initiative(), TeamRole.DIRECTOR).unless(subject.recorded() == null, NotBroughtIn::new);
     }
 
     @Override
-    public FormPrefill prefill(@Nullable UUID about) {
-        Initiative initiative = access.as(id(about), TeamRole.DIRECTOR);
-        Arrival arrival = arrival(initiative.id());
+    public FormPrefill prefill(ArrivalSubject subject) {
+        Initiative initiative = subject.initiative();
+        Arrival arrival = subject.arrival();
         ObjectNode data = json.createObjectNode();
         data.put(PHASE, Standing.of(arrival.phase()).name());
         arrival.passed().forEach(it -> data.put(
@@ -119,14 +109,12 @@ public class CorrectArrival extends StartForms.About<Arrival> {
                         .orElse(Map.of()));
     }
 
+    /** No correction is possible once the council has confirmed the arrival, or while a session has it on its agenda. */
     @Override
-    public Permission permission(@Nullable UUID about) {
-        return permission(access.visible(id(about)), arrival(id(about)));
-    }
-
-    /** Leave until the council has confirmed it; what a session has before it waits for the session. */
-    public Permission permission(Initiative initiative, Arrival arrival) {
-        return access.permission(initiative, TeamRole.DIRECTOR)
+    public Permission precondition(ArrivalSubject subject) {
+        Initiative initiative = subject.initiative();
+        Arrival arrival = subject.arrival();
+        return Permission.granted()
                 .unless(
                         !arrival.confirmation().canBeAsked()
                                 && !(arrival.item() != null
@@ -139,22 +127,19 @@ public class CorrectArrival extends StartForms.About<Arrival> {
     }
 
     @Override
-    @Transactional
-    public Arrival submitted(UUID id, ObjectNode sent) {
-        TaskForms.Handed handed = handed(id);
-        Arrival before = arrival(id);
-        Initiative was = access.visible(id);
-        ObjectNode answers = sent.deepCopy();
-        if (!answers.hasNonNull(PHASE)) {
-            // programs that know the phase as a thing to read leave it as it is
-            answers.put(PHASE, Standing.of(before.phase()).name());
+    public Arrival execute(ArrivalSubject subject, FormInput input) {
+        Initiative was = subject.initiative();
+        UUID id = was.id();
+        Arrival before = subject.arrival();
+        if (!input.raw().hasNonNull(PHASE)) {
+            // Older API clients treat the phase as read-only and do not send it.
+            input.raw().put(PHASE, Standing.of(before.phase()).name());
         }
-        CorrectArrivalForm form = forms.accept(handed, answers, id, CorrectArrivalForm.class, it -> wrongDays(it, was))
-                .form();
+        CorrectArrivalForm form = input.validate(CorrectArrivalForm.class, it -> wrongDays(it, was));
         boolean moves = form.phase().phase() != before.phase();
         turn.change(id, it -> {
-            // whoever asks the council waits until this is through
-            permission(it, arrival(id)).require();
+            // Checked again under the lock, because somebody may have asked the council meanwhile.
+            precondition(new ArrivalSubject(it, arrival(id))).require();
             if (moves) {
                 place.change(it, form.days(it), form.passed(), form.launchedOn());
             } else {
@@ -173,9 +158,15 @@ public class CorrectArrival extends StartForms.About<Arrival> {
         }
         if (before.confirmation() == Arrival.Confirmation.ASKED) {
             rounds.takeBack(Objects.requireNonNull(before.item()), form.grounds());
-            ask.execute(id);
+            ask.ask(id);
         }
         return arrival(id);
+    }
+
+    @Override
+    public Redirect redirect(ArrivalSubject subject, Arrival corrected, Redirect standard) {
+        boolean asked = corrected.confirmation() == Arrival.Confirmation.ASKED;
+        return standard.notice("creation.arrival.correction." + (asked ? "asked" : "done"));
     }
 
     /** What lies behind happened in its order, and what is planned anew keeps the order of the plan. */
@@ -202,12 +193,5 @@ public class CorrectArrival extends StartForms.About<Arrival> {
 
     private Arrival arrival(UUID id) {
         return arrivals.of(id).orElseThrow(NotBroughtIn::new);
-    }
-
-    private static UUID id(@Nullable UUID about) {
-        if (about == null) {
-            throw new NotFound("problem.initiative-not-found");
-        }
-        return about;
     }
 }

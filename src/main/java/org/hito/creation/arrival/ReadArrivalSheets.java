@@ -21,6 +21,7 @@ import org.hito.form.FormBody;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
 import org.hito.platform.BadInput;
+import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.FormTextSource;
 import org.hito.workflow.task.TaskForms;
 import org.springframework.context.MessageSource;
@@ -48,27 +49,23 @@ public class ReadArrivalSheets {
     private final ChoiceWords words;
     private final FormTextSource formTexts;
     private final MessageSource texts;
+    private final FormCommands forms;
 
-    ReadArrivalSheets(
-            BringInInitiativeStart start,
-            SheetReader reader,
-            ArrivalExample example,
-            ChoiceWords words,
-            FormTextSource formTexts,
-            MessageSource texts) {
+    ReadArrivalSheets(BringInInitiativeStart start, SheetReader reader, ArrivalExample example, ChoiceWords words, FormTextSource formTexts, MessageSource texts, FormCommands forms) {
         this.start = start;
         this.reader = reader;
         this.example = example;
         this.words = words;
         this.formTexts = formTexts;
         this.texts = texts;
+        this.forms = forms;
     }
 
     /** Where the answers come from: the sheet of each part, and the number of each of its lines. */
     private record Origin(String sheet, List<Integer> lines, Map<String, String> headings) {}
 
     public ReadSheets read(List<Brought> files) {
-        TaskForms.Handed handed = start.handed();
+        TaskForms.Handed handed = forms.form(BringInInitiativeStart.class, null);
         List<SheetPart> parts = SheetPart.of(handed.schema(), text("creation.arrival.sheet"), languages(handed));
         MultiValueMap<String, String> typed = new LinkedMultiValueMap<>();
         Map<SheetPart, NamedSheet> sheets = new LinkedHashMap<>();
@@ -103,7 +100,7 @@ public class ReadArrivalSheets {
         var data = FormBody.decode(handed.schema(), typed, handed.initial());
         Set<String> told = new HashSet<>();
         faults.forEach(it -> told.add(it.sheet() + it.row() + it.column()));
-        List<FieldError> wrong = start.wrong(data);
+        List<FieldError> wrong = start.errors(handed, data);
         // while nobody knows the phase, nobody knows which days it has
         boolean standing = wrong.stream().noneMatch(it -> it.field().equals(PHASE));
         wrong.stream()

@@ -8,27 +8,31 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.CommandRoute;
 import org.hito.form.FormOption;
-import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Adds the minutes of a decision that was taken elsewhere; files that were there before stay. */
-@Component
-public class RecordMinutes extends StartForms.About<PassedMilestone> {
+/** Adds the minutes of a milestone that was decided elsewhere. Files that were added before are kept. */
+@CommandRoute(
+        name = "record-minutes",
+        summary = "Add minutes and their files to a milestone that was decided elsewhere",
+        page = "/initiatives/{id}/arrival/minutes",
+        operation = "arrival_minutes",
+        notice = "creation.arrival.minutes.done")
+@CommandForm(title = "creation.arrival.minutes",
+        lead = "creation.arrival.minutes.lead")
+public class RecordMinutes implements FormCommand<ArrivalSubject, PassedMilestone> {
 
     private final ArrivalRegister arrivals;
     private final InitiativeAccess access;
@@ -36,14 +40,7 @@ public class RecordMinutes extends StartForms.About<PassedMilestone> {
     private final MessageSource texts;
     private final JsonMapper json;
 
-    RecordMinutes(
-            StartForms forms,
-            ArrivalRegister arrivals,
-            InitiativeAccess access,
-            Trail trail,
-            MessageSource texts,
-            JsonMapper json) {
-        super(forms);
+    RecordMinutes(ArrivalRegister arrivals, InitiativeAccess access, Trail trail, MessageSource texts, JsonMapper json) {
         this.arrivals = arrivals;
         this.access = access;
         this.trail = trail;
@@ -52,14 +49,16 @@ public class RecordMinutes extends StartForms.About<PassedMilestone> {
     }
 
     @Override
-    public String formId() {
-        return "record-minutes";
+    public Permission permission(ArrivalSubject subject) {
+        Arrival arrival = subject.recorded();
+        return access.permission(subject.initiative(), TeamRole.DIRECTOR)
+                .unless(arrival == null, NotBroughtIn::new)
+                .unless(arrival != null && arrival.passed().isEmpty(), () -> new StateMoved("problem.arrival-nothing-passed"));
     }
 
     @Override
-    public FormPrefill prefill(@Nullable UUID about) {
-        Initiative initiative = access.as(id(about), TeamRole.DIRECTOR);
-        List<PassedMilestone> passed = passed(initiative.id());
+    public FormPrefill prefill(ArrivalSubject subject) {
+        List<PassedMilestone> passed = subject.arrival().passed();
         ObjectNode data = json.createObjectNode();
         passed.stream()
                 .filter(it -> it.files().isEmpty())
@@ -83,19 +82,10 @@ public class RecordMinutes extends StartForms.About<PassedMilestone> {
     }
 
     @Override
-    public Permission permission(@Nullable UUID about) {
-        return Permission.granted()
-                .unless(passed(id(about)).isEmpty(), () -> new StateMoved("problem.arrival-nothing-passed"));
-    }
-
-    @Override
-    @Transactional
-    public PassedMilestone submitted(UUID id, ObjectNode sent) {
-        TaskForms.Handed handed = handed(id);
-        permission(id).require();
-        StartForms.Filled<RecordMinutesForm> filled = forms.accept(handed, sent, id, RecordMinutesForm.class);
-        RecordMinutesForm form = filled.form();
-        PassedMilestone before = passed(id).stream()
+    public PassedMilestone execute(ArrivalSubject subject, FormInput input) {
+        UUID id = subject.initiative().id();
+        RecordMinutesForm form = input.validate(RecordMinutesForm.class);
+        PassedMilestone before = subject.arrival().passed().stream()
                 .filter(it -> it.phase() == form.milestone())
                 .findFirst()
                 .orElseThrow(NotBroughtIn::new);
@@ -112,19 +102,8 @@ public class RecordMinutes extends StartForms.About<PassedMilestone> {
                 .with("milestone", after.phase().milestone())
                 .with("decidedBy", after.decidedBy())
                 .with("minutes", after.minutes())
-                .with("evidence", filled.evidence()));
+                .with("evidence", input.evidence()));
         return after;
-    }
-
-    private List<PassedMilestone> passed(UUID id) {
-        return arrivals.of(id).orElseThrow(NotBroughtIn::new).passed();
-    }
-
-    private static UUID id(@Nullable UUID about) {
-        if (about == null) {
-            throw new NotFound("problem.initiative-not-found");
-        }
-        return about;
     }
 
     private String text(String key) {

@@ -1,16 +1,26 @@
 package org.hito.creation.direction;
 
-import java.util.UUID;
-import org.hito.initiative.Initiative;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.Redirect;
+import org.hito.command.SentGrounds;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.PassDirection;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.hito.platform.Permission;
+import org.springframework.core.annotation.Order;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The director is back: by somebody's word, or because the last day is over. */
-@Component
-public class EndStandIn {
+/** Ends the time of a director's stand-in, on request or because its last day is over. */
+@Order(2)
+@CommandRoute(
+        name = "end-stand-in",
+        summary = "End the time of the director's stand-in early",
+        page = "/initiatives/{id}/direction/end",
+        operation = "direction_end",
+        may = "end-stand-in",
+        errors = CommandRoute.Errors.NONE)
+public class EndStandIn implements InputCommand<DirectedInitiative, SentGrounds, DirectedInitiative> {
 
     private final Naming naming;
     private final HandOver handOver;
@@ -31,11 +41,22 @@ public class EndStandIn {
         this.transaction = transaction;
     }
 
-    @Transactional
-    public void execute(UUID id, String grounds) {
-        Initiative initiative = naming.visible(id);
-        naming.permissionToEnd(initiative).require();
-        handOver.back(initiative, grounds);
+    @Override
+    public Permission permission(DirectedInitiative subject) {
+        return naming.permissionToEnd(subject.initiative());
+    }
+
+    @Override
+    public DirectedInitiative execute(DirectedInitiative subject, SentGrounds input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        handOver.back(subject.initiative(), grounds);
+        return naming.changed(subject.initiative());
+    }
+
+    @Override
+    public Redirect redirect(DirectedInitiative subject, DirectedInitiative changed, Redirect standard) {
+        return naming.redirect(changed, standard).notice("creation.direction.ended", "good");
     }
 
     /** Ends those whose last day is over, each by itself. */

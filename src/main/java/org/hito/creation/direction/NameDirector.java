@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
 import org.hito.form.FieldError;
 import org.hito.form.FormInvalid;
 import org.hito.form.FormOption;
@@ -13,30 +15,33 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.initiative.DirectionKind;
 import org.hito.initiative.Initiative;
-import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Permission;
 import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.FormSubmission;
-import org.hito.command.SentForm;
-import org.hito.workflow.task.StartForm;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
-import org.jspecify.annotations.Nullable;
+import org.hito.workflow.task.StartFormPage;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.databind.node.ObjectNode;
+import org.springframework.core.annotation.Order;
+import org.springframework.ui.Model;
 
-/** Names who directs an initiative from now on: a successor, or somebody who stands in until a day. */
-@Component
-public class NameDirector implements StartForm {
+/** Names who directs an initiative from now on: a successor, or a stand-in until a given day. */
+@Order(1)
+@CommandRoute(
+        name = "name-director",
+        summary = "Name a successor or a stand-in for the director",
+        page = "/initiatives/{id}/direction/new",
+        api = "POST /api/initiatives/{id}/direction",
+        operation = "direction_name",
+        may = "name")
+@CommandForm(title = "creation.direction.new",
+        lead = "creation.direction.new.lead",
+        branching = true)
+public class NameDirector implements FormCommand<DirectedInitiative, DirectedInitiative> {
 
-    static final String FORM = "name-director";
-
-    private final StartForms forms;
-    private final FormSubmission submission;
     private final Naming naming;
     private final SeatsInTheWay seats;
     private final HandOver handOver;
@@ -44,17 +49,7 @@ public class NameDirector implements StartForm {
     private final CommunityCalendar calendar;
     private final MessageSource messages;
 
-    NameDirector(
-            StartForms forms,
-            FormSubmission submission,
-            Naming naming,
-            SeatsInTheWay seats,
-            HandOver handOver,
-            People people,
-            CommunityCalendar calendar,
-            MessageSource messages) {
-        this.forms = forms;
-        this.submission = submission;
+    NameDirector(Naming naming, SeatsInTheWay seats, HandOver handOver, People people, CommunityCalendar calendar, MessageSource messages) {
         this.naming = naming;
         this.seats = seats;
         this.handOver = handOver;
@@ -64,18 +59,13 @@ public class NameDirector implements StartForm {
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public Permission permission(DirectedInitiative subject) {
+        return naming.permission(subject.initiative());
     }
 
     @Override
-    public FormPrefill prefill(@Nullable UUID about) {
-        if (about == null) {
-            throw new BadInput("problem.form-needs-initiative");
-        }
-        Initiative initiative = naming.visible(about);
-        naming.permission(initiative).require();
-        return new FormPrefill(null, Map.of("people", candidates(initiative)));
+    public FormPrefill prefill(DirectedInitiative subject) {
+        return new FormPrefill(null, Map.of("people", candidates(subject.initiative())));
     }
 
     /** Everybody who has an account, without the director, administrators and auditors; whose seat is in the way is told so. */
@@ -95,48 +85,46 @@ public class NameDirector implements StartForm {
                 .toList();
     }
 
-    /** The form as it is handed out to the acting person. */
-    public TaskForms.Handed handed(UUID initiative) {
-        return forms.handed(FORM, initiative);
-    }
-
-    /** The same of what a client sent, which may hold the data of the form and nothing else. */
-    @Transactional
-    public void submitted(UUID initiative, SentForm sent) {
-        handed(initiative);
-        submitted(initiative, forms.data(FORM, sent));
-    }
-
-    @Transactional
-    public void submitted(UUID id, ObjectNode sent) {
-        Initiative initiative = naming.visible(id);
-        NameDirectorForm form = accepted(initiative, sent);
+    @Override
+    public DirectedInitiative execute(DirectedInitiative subject, FormInput input) {
+        Initiative initiative = subject.initiative();
+        NameDirectorForm form = validate(initiative, input);
         UUID person = person(form.person());
         seats.permission(initiative, person).require();
         handOver.to(initiative, person, form.kind() == DirectionKind.STAND_IN ? form.until() : null, form.grounds());
+        return naming.changed(initiative);
     }
 
-    /** Where something else is to be mended too, a person who cannot direct is told with it and not after it. */
-    private NameDirectorForm accepted(Initiative initiative, ObjectNode sent) {
+    @Override
+    public StartFormPage.Around layout(StartFormPage.Around standard, DirectedInitiative subject, Model model) {
+        return standard.warning(data -> warnings(subject.initiative(), data.path("person").asString("")));
+    }
+
+    @Override
+    public Redirect redirect(DirectedInitiative subject, DirectedInitiative changed, Redirect standard) {
+        return naming.redirect(changed, standard).notice("creation.direction.named", "good");
+    }
+
+    /** Warns if the chosen person would lose a vote in the council. */
+    private List<String> warnings(Initiative initiative, String username) {
+        return people.findByUsername(username).filter(it -> seats.votes(initiative, it.id())).stream()
+                .map(it -> messages.getMessage("creation.direction.loses-vote", null, LocaleContextHolder.getLocale()))
+                .toList();
+    }
+
+    /** If other answers are invalid, a person who cannot direct is reported together with those errors. */
+    private NameDirectorForm validate(Initiative initiative, FormInput input) {
         try {
-            return forms.accept(handed(initiative.id()), sent, null, NameDirectorForm.class, this::past)
-                    .form();
+            return input.validate(NameDirectorForm.class, this::past);
         } catch (FormInvalid invalid) {
             List<FieldError> all = new ArrayList<>(invalid.fieldErrors());
-            people.findByUsername(sent.path("person").asString(""))
+            people.findByUsername(input.raw().path("person").asString(""))
                     .flatMap(it -> seats.permission(initiative, it.id()).denial())
                     .map(it -> it.messageKey().replace("problem.", ""))
                     .ifPresent(why -> all.add(FieldError.byRule("person", why)));
-            submission.refuse(FORM, all);
+            input.reject(all);
             throw invalid;
         }
-    }
-
-    /** Whether the person that was chosen loses a vote by it. */
-    public boolean losesVote(UUID initiative, String username) {
-        return people.findByUsername(username)
-                .filter(it -> seats.votes(naming.visible(initiative), it.id()))
-                .isPresent();
     }
 
     private UUID person(String username) {

@@ -1,6 +1,9 @@
 package org.hito.creation.direction;
 
 import java.util.UUID;
+import org.hito.command.Redirect;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.council.body.Bodies;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -10,6 +13,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
+import org.hito.platform.BadInput;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
@@ -18,7 +22,7 @@ import org.springframework.stereotype.Component;
 
 /** Who says who directs an initiative: its director, the chair of the council that decides for it, and administrators. */
 @Component
-public class Naming {
+public class Naming implements SubjectLoader<DirectedInitiative> {
 
     private final Initiatives initiatives;
     private final InitiativeAccess access;
@@ -41,12 +45,40 @@ public class Naming {
         return initiative;
     }
 
-    public Permission permission(Initiative initiative) {
+    @Override
+    public DirectedInitiative find(Target target) {
+        if (!target.hasId()) {
+            throw new BadInput("problem.form-needs-initiative");
+        }
+        return new DirectedInitiative(visible(target.id("problem.initiative-not-found")));
+    }
+
+    @Override
+    public String page(DirectedInitiative subject) {
+        return "/initiatives/" + subject.initiative().id() + "/direction";
+    }
+
+    @Override
+    public String title(DirectedInitiative subject) {
+        return subject.initiative().name();
+    }
+
+    /** The initiative after a change. It is loaded without an access check, because the former director may no longer see it. */
+    DirectedInitiative changed(Initiative before) {
+        return new DirectedInitiative(initiatives.get(before.id()));
+    }
+
+    /** Sends a user who no longer sees the initiative to the list of initiatives. */
+    Redirect redirect(DirectedInitiative changed, Redirect standard) {
+        return access.sight(changed.initiative()) == Sight.NONE ? standard.to("/initiatives") : standard;
+    }
+
+    Permission permission(Initiative initiative) {
         return open(initiative).unless(!names(initiative), () -> new NotAllowed("problem.not-naming-directors"));
     }
 
     /** Leave to end the time of whoever stands in before its day; that person may as well. */
-    public Permission permissionToEnd(Initiative initiative) {
+    Permission permissionToEnd(Initiative initiative) {
         UUID standIn = initiative.standIn();
         return open(initiative)
                 .unless(standIn == null, () -> new StateMoved("problem.nobody-stands-in"))

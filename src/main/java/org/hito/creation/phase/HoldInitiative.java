@@ -7,31 +7,57 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.SentAct;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeHeld;
-import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.hito.initiative.TeamRole;
+import org.hito.platform.Permission;
 
-/** The director lets an initiative rest, until a day or until it is resumed by hand. */
-@Component
-public class HoldInitiative {
+/** The director puts an initiative on hold, until a given day or until it is resumed by hand. */
+@CommandRoute(
+        name = "hold",
+        summary = "Put an initiative on hold, with reasons",
+        page = "/initiatives/{id}/hold",
+        operation = "initiative_hold",
+        notice = "creation.held")
+public class HoldInitiative implements InputCommand<Initiative, SentAct, None> {
 
     private final LifecycleTurn turn;
     private final Holds holds;
     private final Trail trail;
     private final Clock clock;
+    private final InitiativeAccess access;
 
-    HoldInitiative(LifecycleTurn turn, Holds holds, Trail trail, Clock clock) {
+    HoldInitiative(LifecycleTurn turn, Holds holds, Trail trail, Clock clock, InitiativeAccess access) {
         this.turn = turn;
         this.holds = holds;
         this.trail = trail;
         this.clock = clock;
+        this.access = access;
     }
 
-    /** @param until day on which work goes on by itself, or null */
-    @Transactional
-    public void execute(UUID initiative, String grounds, @Nullable LocalDate until) {
-        turn.byDirector(initiative, it -> {
+    @Override
+    public Permission permission(Initiative initiative) {
+        return access.permission(initiative, TeamRole.DIRECTOR);
+    }
+
+    @Override
+    public Permission precondition(Initiative initiative) {
+        return initiative.status().work();
+    }
+
+    @Override
+    public None execute(Initiative subject, SentAct input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        LocalDate until = check.optionalDay("until", input.until());
+        check.validate();
+        UUID initiative = subject.id();
+        turn.change(initiative, it -> {
             it.hold(until);
             return it;
         });
@@ -43,5 +69,6 @@ public class HoldInitiative {
                 .with("heldAt", now.toString()));
         turn.announce(new InitiativeHeld(initiative));
         turn.move(initiative, "initiative.held");
+        return None.NONE;
     }
 }

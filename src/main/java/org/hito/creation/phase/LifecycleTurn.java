@@ -5,40 +5,25 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.hito.council.round.RoundsOfInitiative;
 import org.hito.initiative.Initiative;
-import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
-import org.hito.initiative.TeamRole;
 import org.hito.workflow.engine.Processes;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 
-/** What every turn in the life of an initiative has in common: who may take it, what is locked first, and who is told. */
+/** The steps that all changes of an initiative's status share: locking in the right order, and notifying modules and the process. */
 @Component
 public class LifecycleTurn {
 
-    private final InitiativeAccess access;
     private final RoundsOfInitiative rounds;
     private final Initiatives initiatives;
     private final Processes processes;
     private final ApplicationEventPublisher events;
 
-    LifecycleTurn(
-            InitiativeAccess access,
-            RoundsOfInitiative rounds,
-            Initiatives initiatives,
-            Processes processes,
-            ApplicationEventPublisher events) {
-        this.access = access;
+    LifecycleTurn(RoundsOfInitiative rounds, Initiatives initiatives, Processes processes, ApplicationEventPublisher events) {
         this.rounds = rounds;
         this.initiatives = initiatives;
         this.processes = processes;
         this.events = events;
-    }
-
-    /** Changes the initiative in the name of its director. */
-    <T> T byDirector(UUID initiative, Function<Initiative, T> change) {
-        access.as(initiative, TeamRole.DIRECTOR);
-        return change(initiative, change);
     }
 
     /** Changes the initiative after its open rounds have been locked: that is the order everywhere. */

@@ -5,10 +5,16 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputChecks;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
 import org.hito.form.FieldError;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -19,72 +25,75 @@ import org.hito.initiative.Phase;
 import org.hito.initiative.PlanChanges;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.Permission;
 import org.hito.platform.WorkingDays;
-import org.hito.workflow.task.FormSubmission;
 import org.hito.workflow.task.Notices;
-import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The director sets another date for a milestone, and for those behind it if they are to follow; the dates before stay on record. */
-@Component
-public class ReplanMilestone {
+/** The director sets another date for a milestone, and optionally moves the later ones with it. The earlier dates stay on record. */
+@CommandRoute(
+        name = ReplanMilestone.NAME,
+        summary = "Change the planned date of a milestone, with reasons",
+        page = "/initiatives/{id}/plan",
+        operation = "initiative_plan",
+        customPage = true)
+public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None> {
+
+    static final String NAME = "plan";
 
     /** @param following whether later milestones move by the same working days */
-    public record NewDate(Phase phase, LocalDate planned, boolean following) {}
+    private record NewDate(Phase phase, LocalDate planned, boolean following) {}
 
     private final InitiativeAccess access;
     private final Initiatives initiatives;
     private final PlannedDates plannedDates;
     private final DatesOfMilestones dates;
     private final PlanChanges changes;
-    private final FormSubmission submission;
     private final Notices notices;
     private final WorkingDays calendar;
     private final CurrentActor currentActor;
     private final Trail trail;
     private final Clock clock;
+    private final InputChecks checks;
 
-    ReplanMilestone(
-            InitiativeAccess access,
-            Initiatives initiatives,
-            PlannedDates plannedDates,
-            DatesOfMilestones dates,
-            PlanChanges changes,
-            FormSubmission submission,
-            Notices notices,
-            WorkingDays calendar,
-            CurrentActor currentActor,
-            Trail trail,
-            Clock clock) {
+    ReplanMilestone(InitiativeAccess access, Initiatives initiatives, PlannedDates plannedDates, DatesOfMilestones dates, PlanChanges changes, Notices notices, WorkingDays calendar, CurrentActor currentActor, Trail trail, Clock clock, InputChecks checks) {
         this.access = access;
         this.initiatives = initiatives;
         this.plannedDates = plannedDates;
         this.dates = dates;
         this.changes = changes;
-        this.submission = submission;
         this.notices = notices;
         this.calendar = calendar;
         this.currentActor = currentActor;
         this.trail = trail;
         this.clock = clock;
+        this.checks = checks;
     }
 
-    /** What stands against this date. */
-    public List<FieldError> check(UUID id, NewDate wanted) {
-        return check(initiatives.get(id), wanted);
+    @Override
+    public Permission permission(Initiative initiative) {
+        return access.permission(initiative, TeamRole.DIRECTOR);
     }
 
-    /** What would move; refused just as the change would be. */
+    /** What the same input would move. It is validated like the change itself, but needs no reasons. */
     @Transactional(readOnly = true)
-    public List<Move> preview(UUID id, NewDate wanted) {
-        access.as(id, TeamRole.DIRECTOR);
-        return moves(initiatives.get(id), wanted);
+    public List<Move> preview(UUID id, SentPlan input) {
+        Initiative initiative = access.visible(id);
+        permission(initiative).require();
+        InputCheck check = checks.start(NAME, input);
+        NewDate wanted = newDate(initiative, input, check);
+        check.optionalGrounds(input.grounds());
+        check.validate();
+        return moves(initiative, wanted);
     }
 
-    @Transactional
-    public void execute(UUID id, NewDate wanted, String grounds) {
-        access.as(id, TeamRole.DIRECTOR);
+    @Override
+    public None execute(Initiative initiative, SentPlan input, InputCheck check) {
+        NewDate wanted = newDate(initiative, input, check);
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        UUID id = initiative.id();
         for (Move move : initiatives.change(id, it -> move(it, wanted))) {
             follow(id, move);
             trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.replanned")
@@ -93,6 +102,15 @@ public class ReplanMilestone {
                     .with("date", move.to().toString())
                     .with("grounds", grounds));
         }
+        return None.NONE;
+    }
+
+    private NewDate newDate(Initiative initiative, SentPlan input, InputCheck check) {
+        Phase phase = check.choice("phase", input.phase(), Phase.values());
+        LocalDate planned = check.anyDay("planned", input.planned());
+        NewDate wanted = new NewDate(phase, planned, Boolean.TRUE.equals(input.following()));
+        check.between(Set.of("phase", "planned"), () -> check(initiative, wanted));
+        return wanted;
     }
 
     /** A hold gives all open milestones their time back. */
@@ -128,7 +146,7 @@ public class ReplanMilestone {
 
     /** Changes nothing: the page of a preview shows the plan as it is beside what would move. */
     private List<Move> moves(Initiative initiative, NewDate wanted) {
-        submission.refuse("plan", check(initiative, wanted));
+        checks.reject(NAME, check(initiative, wanted));
         // refused also if nothing would change
         initiative.mustBePlannable(wanted.phase());
         return MilestonePlan.of(initiative.milestones())

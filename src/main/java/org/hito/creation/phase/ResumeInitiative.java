@@ -7,20 +7,33 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.SentAct;
 import org.hito.initiative.HoldOver;
 import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeResumed;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
+import org.hito.initiative.TeamRole;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
-import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Ends a hold, by the director or on the day that was set; open deadlines move by its length. */
-@Component
-public class ResumeInitiative {
+/** Ends a hold, at the director's request or on the day that was set. Open deadlines move by the length of the hold. */
+@CommandRoute(
+        name = "resume",
+        summary = "Resume an initiative that is on hold, with reasons",
+        page = "/initiatives/{id}/resume",
+        operation = "initiative_resume",
+        notice = "creation.resumed")
+public class ResumeInitiative implements InputCommand<Initiative, SentAct, None> {
 
     private final LifecycleTurn turn;
     private final Initiatives initiatives;
@@ -29,15 +42,9 @@ public class ResumeInitiative {
     private final SuspendWork work;
     private final Trail trail;
     private final Clock clock;
+    private final InitiativeAccess access;
 
-    ResumeInitiative(
-            LifecycleTurn turn,
-            Initiatives initiatives,
-            Holds holds,
-            ReplanMilestone replan,
-            SuspendWork work,
-            Trail trail,
-            Clock clock) {
+    ResumeInitiative(LifecycleTurn turn, Initiatives initiatives, Holds holds, ReplanMilestone replan, SuspendWork work, Trail trail, Clock clock, InitiativeAccess access) {
         this.turn = turn;
         this.initiatives = initiatives;
         this.holds = holds;
@@ -45,12 +52,27 @@ public class ResumeInitiative {
         this.work = work;
         this.trail = trail;
         this.clock = clock;
+        this.access = access;
     }
 
-    @Transactional
-    public void execute(UUID initiative, String grounds) {
-        lift(turn.byDirector(initiative, ResumeInitiative::resumed), grounds);
+    @Override
+    public Permission permission(Initiative initiative) {
+        return access.permission(initiative, TeamRole.DIRECTOR);
+    }
+
+    @Override
+    public Permission precondition(Initiative initiative) {
+        return Permission.granted().unless(initiative.status() != InitiativeStatus.ON_HOLD, () -> new StateMoved("problem.not-on-hold"));
+    }
+
+    @Override
+    public None execute(Initiative subject, SentAct input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        UUID initiative = subject.id();
+        lift(turn.change(initiative, ResumeInitiative::resumed), grounds);
         turn.move(initiative, "initiative.resumed");
+        return None.NONE;
     }
 
     /** Work goes on; where the day that was set has come, the hold ends first. */

@@ -6,32 +6,60 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.SentAct;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeWithdrawn;
 import org.hito.initiative.Phase;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.hito.initiative.TeamRole;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
 
-/** The director gives an initiative up; it closes with everything that is open about it. */
-@Component
-public class WithdrawInitiative {
+/** The director withdraws an initiative. It is closed together with all its open work. */
+@CommandRoute(
+        name = "withdraw",
+        summary = "Withdraw an initiative, with reasons",
+        page = "/initiatives/{id}/withdraw",
+        operation = "initiative_withdraw",
+        notice = "creation.withdrawn")
+public class WithdrawInitiative implements InputCommand<Initiative, SentAct, None> {
 
     private final LifecycleTurn turn;
     private final Holds holds;
     private final PhaseEnds ends;
     private final Trail trail;
     private final Clock clock;
+    private final InitiativeAccess access;
 
-    WithdrawInitiative(LifecycleTurn turn, Holds holds, PhaseEnds ends, Trail trail, Clock clock) {
+    WithdrawInitiative(LifecycleTurn turn, Holds holds, PhaseEnds ends, Trail trail, Clock clock, InitiativeAccess access) {
         this.turn = turn;
         this.holds = holds;
         this.ends = ends;
         this.trail = trail;
         this.clock = clock;
+        this.access = access;
     }
 
-    @Transactional
-    public void execute(UUID initiative, String grounds) {
-        Optional<Phase> running = turn.byDirector(initiative, it -> {
+    @Override
+    public Permission permission(Initiative initiative) {
+        return access.permission(initiative, TeamRole.DIRECTOR);
+    }
+
+    @Override
+    public Permission precondition(Initiative initiative) {
+        return Permission.granted().unless(!initiative.status().open(), () -> new StateMoved("problem.initiative-is.CLOSED"));
+    }
+
+    @Override
+    public None execute(Initiative subject, SentAct input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        UUID initiative = subject.id();
+        Optional<Phase> running = turn.change(initiative, it -> {
             Optional<Phase> phase = Optional.ofNullable(it.phase());
             it.withdraw(clock.instant());
             return phase;
@@ -43,5 +71,6 @@ public class WithdrawInitiative {
         ends.closed(initiative);
         turn.announce(new InitiativeWithdrawn(initiative));
         turn.move(initiative, "initiative.withdrawn");
+        return None.NONE;
     }
 }

@@ -6,6 +6,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.creation.phase.DatesOfMilestones;
 import org.hito.creation.phase.TeamOptions;
 import org.hito.form.FieldError;
@@ -17,27 +21,41 @@ import org.hito.initiative.Phase;
 import org.hito.initiative.Registration;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.hito.platform.WorkingDays;
 import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.command.SentForm;
-import org.hito.workflow.task.StartForm;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
-import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.hito.workflow.task.StartFormPage;
+import org.springframework.http.HttpStatus;
+import org.springframework.ui.Model;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The form with which a director begins an initiative. */
-@Component
-public class RegisterInitiativeStart implements StartForm {
+/** A director registers an initiative, and directs it from then on. */
+@CommandRoute(
+        name = "register-initiative",
+        summary = "Register an initiative",
+        page = "/initiatives/new",
+        api = "POST /api/initiatives",
+        operation = "initiative_register",
+        status = HttpStatus.CREATED,
+        notice = "creation.register.done")
+@CommandForm(title = "creation.register.title",
+        lead = "creation.register.lead",
+        button = "creation.register.do",
+        backLabel = "initiative.list.title",
+        branching = true)
+public class RegisterInitiativeStart implements FormCommand<RegisterInitiativeStart.Origin, Initiative>, SubjectLoader<RegisterInitiativeStart.Origin> {
 
-    private static final String FORM = "register-initiative";
+    /** @param demo whether the new initiative belongs to the demonstration */
+    public record Origin(boolean demo) {}
+
+    private static final String DEMO = "demo";
     private static final int MONTHS_A_PHASE = 3;
 
-    private final StartForms forms;
     private final RegisterInitiative registerInitiative;
     private final DatesOfMilestones dates;
     private final TeamOptions team;
@@ -47,17 +65,7 @@ public class RegisterInitiativeStart implements StartForm {
     private final WorkingDays workingDays;
     private final JsonMapper json;
 
-    RegisterInitiativeStart(
-            StartForms forms,
-            RegisterInitiative registerInitiative,
-            DatesOfMilestones dates,
-            TeamOptions team,
-            AroundInitiative around,
-            People people,
-            CommunityCalendar calendar,
-            WorkingDays workingDays,
-            JsonMapper json) {
-        this.forms = forms;
+    RegisterInitiativeStart(RegisterInitiative registerInitiative, DatesOfMilestones dates, TeamOptions team, AroundInitiative around, People people, CommunityCalendar calendar, WorkingDays workingDays, JsonMapper json) {
         this.registerInitiative = registerInitiative;
         this.dates = dates;
         this.team = team;
@@ -68,16 +76,28 @@ public class RegisterInitiativeStart implements StartForm {
         this.json = json;
     }
 
-    @Override
-    public String formId() {
-        return FORM;
+    /** The target for an initiative of the demonstration. No route has this path variable, so no request can set it. */
+    public static Target demonstration() {
+        return Target.of((UUID) null).with(DEMO, true);
     }
 
     @Override
-    public FormPrefill prefill(@Nullable UUID initiative) {
-        if (!people.current().has(Role.DIRECTOR)) {
-            throw new NotAllowed("problem.not-a-director");
-        }
+    public Origin find(Target target) {
+        return new Origin(Boolean.parseBoolean(target.text(DEMO)));
+    }
+
+    @Override
+    public String page(Origin origin) {
+        return "/initiatives";
+    }
+
+    @Override
+    public Permission permission(Origin origin) {
+        return Permission.granted().unless(!people.current().has(Role.DIRECTOR), () -> new NotAllowed("problem.not-a-director"));
+    }
+
+    @Override
+    public FormPrefill prefill(Origin origin) {
         ObjectNode data = json.createObjectNode();
         team.first(Role.PROFESSIONAL).ifPresent(it -> data.put("professional", it));
         team.first(Role.SECRETARY).ifPresent(it -> data.put("secretary", it));
@@ -96,24 +116,9 @@ public class RegisterInitiativeStart implements StartForm {
         return days;
     }
 
-    /** The form as it is handed out to the acting person. */
-    public TaskForms.Handed handed() {
-        return forms.handed(FORM, null);
-    }
-
-    /** The same of what a client sent, which may hold the data of the form and nothing else. */
-    @Transactional
-    public Initiative submitted(SentForm sent) {
-        handed();
-        return submitted(forms.data(FORM, sent), false);
-    }
-
-    /** Holds what was sent against the form and begins the initiative; the acting person directs it. */
-    @Transactional
-    public Initiative submitted(ObjectNode sent, boolean demo) {
-        StartForms.Filled<RegisterInitiativeForm> filled =
-                forms.accept(handed(), sent, null, RegisterInitiativeForm.class, this::wrongDates);
-        RegisterInitiativeForm form = filled.form();
+    @Override
+    public Initiative execute(Origin origin, FormInput input) {
+        RegisterInitiativeForm form = input.validate(RegisterInitiativeForm.class, this::wrongDates);
         Registration registration = new Registration(
                 form.name(),
                 form.economicActivity(),
@@ -123,9 +128,9 @@ public class RegisterInitiativeStart implements StartForm {
                 around.council(),
                 around.member(form.professional(), Role.PROFESSIONAL),
                 around.member(form.secretary(), Role.SECRETARY),
-                demo);
+                origin.demo());
         return registerInitiative.execute(
-                registration, people.current().id(), filled.handed().form(), filled.data());
+                registration, people.current().id(), input.form().form(), input.data());
     }
 
     /** The same policy as when a date is changed later; of two that are out of order the later one is refused. */
@@ -142,5 +147,21 @@ public class RegisterInitiativeStart implements StartForm {
 
     private static String field(Phase phase) {
         return "planned" + phase.milestone();
+    }
+
+    @Override
+    public StartFormPage.Around layout(StartFormPage.Around standard, Origin origin, Model model) {
+        model.addAttribute("before", "creation/arrival-file :: existing");
+        return standard;
+    }
+
+    @Override
+    public Redirect redirect(Origin origin, Initiative created, Redirect standard) {
+        return standard.to("/initiatives/" + created.id());
+    }
+
+    @Override
+    public String location(Initiative created) {
+        return "/api/initiatives/" + created.id();
     }
 }

@@ -3,6 +3,7 @@ package org.hito.dashboard.web;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.hito.command.Commands;
 import org.hito.dashboard.LiveDiagram;
 import org.hito.dashboard.ProjectHistory;
 import org.hito.dashboard.next.NextSteps;
@@ -39,7 +40,7 @@ class ProjectPage {
     private final ProjectAccess access;
     private final Spendings spendings;
     private final Documents documents;
-    private final RecordSpending spend;
+    private final Commands commands;
     private final NextSteps nextSteps;
     private final ProjectHistory history;
     private final FoldedHistory folded;
@@ -50,7 +51,7 @@ class ProjectPage {
             ProjectAccess access,
             Spendings spendings,
             Documents documents,
-            RecordSpending spend,
+            Commands commands,
             NextSteps nextSteps,
             ProjectHistory history,
             FoldedHistory folded,
@@ -59,7 +60,7 @@ class ProjectPage {
         this.access = access;
         this.spendings = spendings;
         this.documents = documents;
-        this.spend = spend;
+        this.commands = commands;
         this.nextSteps = nextSteps;
         this.history = history;
         this.folded = folded;
@@ -76,7 +77,7 @@ class ProjectPage {
         PageOf<Spending> spent = spendings.page(project.id(), after, SPENDINGS);
         model.addAttribute("spendings", spent);
         model.addAttribute("receipts", access.seesWork(project) ? receipts(project, spent.items()) : null);
-        model.addAttribute("maySpend", spend.permission(project).isGranted());
+        model.addAttribute("maySpend", commands.permits(RecordSpending.class, project));
         return "portfolio/project";
     }
 

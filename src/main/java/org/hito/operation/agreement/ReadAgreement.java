@@ -1,5 +1,6 @@
 package org.hito.operation.agreement;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.command.Commands;
 import org.hito.identity.People;
 import org.hito.initiative.BesideOverview;
 import org.hito.initiative.Initiative;
@@ -14,7 +16,6 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
-import org.hito.initiative.TeamAccess;
 import org.hito.platform.NotFound;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -32,25 +33,18 @@ public class ReadAgreement implements BesideOverview {
     private final Members members;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
-    private final TeamAccess team;
     private final People people;
     private final MessageSource messages;
+    private final Commands commands;
 
-    ReadAgreement(
-            Agreements agreements,
-            Members members,
-            Initiatives initiatives,
-            InitiativeAccess access,
-            TeamAccess team,
-            People people,
-            MessageSource messages) {
+    ReadAgreement(Agreements agreements, Members members, Initiatives initiatives, InitiativeAccess access, People people, MessageSource messages, Commands commands) {
         this.agreements = agreements;
         this.members = members;
         this.initiatives = initiatives;
         this.access = access;
-        this.team = team;
         this.people = people;
         this.messages = messages;
+        this.commands = commands;
     }
 
     /** Whether nobody writes or signs it any more. */
@@ -85,7 +79,18 @@ public class ReadAgreement implements BesideOverview {
                         .map(it ->
                                 new AgreementView.Missing(it, Objects.requireNonNull(all.get(it)), mine.contains(it)))
                         .toList(),
-                team.permission(id).isGranted() ? List.of("write", "record") : List.of());
+                may(initiative));
+    }
+
+    private List<String> may(Initiative initiative) {
+        List<String> may = new ArrayList<>();
+        if (commands.permits(WriteAgreement.class, initiative)) {
+            may.add("write");
+        }
+        if (commands.permits(SignAgreement.class, initiative)) {
+            may.add("record");
+        }
+        return may;
     }
 
     /** Whether the reader gets the pages of the initiative around it. */

@@ -6,30 +6,34 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.ApiView;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.command.Redirect;
 import org.hito.identity.People;
+import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.BadInput;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.command.SentForm;
-import org.hito.workflow.task.StartForm;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
-/** Director and professional write what members agree to, from a first text of ours; who may sign is told. */
-@Component
-public class WriteAgreement implements StartForm {
+/** The director or the professional writes a new version of the agreement of members. Everybody who may sign it is notified. */
+@CommandRoute(
+        name = "write-agreement",
+        summary = "Write a new version of the agreement, which all members sign again",
+        page = "/initiatives/{id}/agreement/write",
+        api = "POST /api/initiatives/{id}/agreement",
+        operation = "agreement_write",
+        back = "/initiatives/{id}/agreement")
+@CommandForm(title = "agreement.write")
+public class WriteAgreement implements FormCommand<Initiative, None>, ApiView<Initiative, AgreementView> {
 
-    private static final String FORM = "write-agreement";
-
-    private final StartForms forms;
     private final Agreements agreements;
     private final TeamAccess team;
     private final People people;
@@ -38,18 +42,9 @@ public class WriteAgreement implements StartForm {
     private final MessageSource messages;
     private final JsonMapper json;
     private final Clock clock;
+    private final ReadAgreement read;
 
-    WriteAgreement(
-            StartForms forms,
-            Agreements agreements,
-            TeamAccess team,
-            People people,
-            TellSigners signers,
-            Trail trail,
-            MessageSource messages,
-            JsonMapper json,
-            Clock clock) {
-        this.forms = forms;
+    WriteAgreement(Agreements agreements, TeamAccess team, People people, TellSigners signers, Trail trail, MessageSource messages, JsonMapper json, Clock clock, ReadAgreement read) {
         this.agreements = agreements;
         this.team = team;
         this.people = people;
@@ -58,19 +53,17 @@ public class WriteAgreement implements StartForm {
         this.messages = messages;
         this.json = json;
         this.clock = clock;
+        this.read = read;
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public Permission permission(Initiative initiative) {
+        return team.permission(initiative);
     }
 
     @Override
-    public FormPrefill prefill(@Nullable UUID initiative) {
-        if (initiative == null) {
-            throw new BadInput("problem.form-needs-initiative");
-        }
-        team.mustRecord(initiative);
+    public FormPrefill prefill(Initiative subject) {
+        UUID initiative = subject.id();
         return FormPrefill.of(json.createObjectNode()
                 .put(
                         "text",
@@ -81,23 +74,11 @@ public class WriteAgreement implements StartForm {
                                         "agreement.first-text", null, LocaleContextHolder.getLocale()))));
     }
 
-    public TaskForms.Handed handed(UUID initiative) {
-        return forms.handed(FORM, initiative);
-    }
-
-    /** What a client sent, which may hold the data of the form and nothing else. */
-    @Transactional
-    public void submitted(UUID initiative, SentForm sent) {
-        handed(initiative);
-        submitted(initiative, forms.data(FORM, sent));
-    }
-
-    @Transactional
-    public void submitted(UUID initiative, ObjectNode sent) {
-        StartForms.Filled<WriteAgreementForm> filled =
-                forms.accept(handed(initiative), sent, null, WriteAgreementForm.class);
+    @Override
+    public None execute(Initiative subject, FormInput input) {
+        UUID initiative = subject.id();
+        String text = input.validate(WriteAgreementForm.class).text();
         Optional<Agreement> before = agreements.last(initiative);
-        String text = filled.form().text();
         if (before.filter(it -> it.text().equals(text)).isPresent()) {
             throw StateMoved.slip("problem.agreement-same");
         }
@@ -106,7 +87,18 @@ public class WriteAgreement implements StartForm {
         trail.record(TrailEntry.of(AuditStream.initiative(initiative), "operation.agreement-written")
                 .with("version", version)
                 .with("text", text)
-                .reference(filled.handed().form().reference()));
+                .reference(input.form().reference()));
         signers.tell(initiative);
+        return None.NONE;
+    }
+
+    @Override
+    public Redirect redirect(Initiative initiative, None result, Redirect standard) {
+        return standard.notice("agreement.written", "good");
+    }
+
+    @Override
+    public AgreementView view(Initiative initiative) {
+        return read.of(initiative.id());
     }
 }

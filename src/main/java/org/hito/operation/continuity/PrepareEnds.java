@@ -13,7 +13,6 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
 import org.hito.operation.continuity.Backing.Kind;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -59,15 +58,13 @@ public class PrepareEnds {
                 .toList();
     }
 
-    public Permission permission(UUID id) {
-        Initiative initiative = access.visible(id);
-        Permission permission = access.permission(initiative, TeamRole.DIRECTOR);
-        return permission.isGranted() ? initiative.status().work() : permission;
+    /** Only the director records backings and preparations, while the initiative is at work. */
+    Permission permission(Initiative initiative) {
+        return access.permission(initiative, TeamRole.DIRECTOR).and(initiative.status().work());
     }
 
-    @Transactional
-    public Backing add(UUID initiative, Kind kind, String name, LocalDate ends) {
-        permission(initiative).require();
+    @Transactional(propagation = Propagation.MANDATORY)
+    Backing add(UUID initiative, Kind kind, String name, LocalDate ends) {
         Backing added = new Backing(UUID.randomUUID(), initiative, kind, name, ends, null, null);
         table.keep(added, currentActor.person());
         trail.record(entry(added, "operation.backing-added"));
@@ -75,21 +72,11 @@ public class PrepareEnds {
         return added;
     }
 
-    /** The backing, for whoever may say what is prepared for its end. */
-    public Backing open(UUID initiative, UUID id) {
-        Backing found = backings.of(List.of(access.visible(initiative))).stream()
-                .filter(it -> it.id().equals(id))
-                .findFirst()
-                .orElseThrow(() -> new NotFound("problem.backing-not-found"));
-        permission(initiative).require();
-        return found;
-    }
-
-    /** Said again, the later words hold; the earlier ones stay in the history. */
-    @Transactional
-    public Backing prepare(UUID initiative, UUID id, String how) {
-        Backing prepared = keep(open(initiative, id), how);
-        coming.overtaken(id);
+    /** Replaces an earlier preparation, which stays in the audit log. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    Backing prepare(Backing backing, String how) {
+        Backing prepared = keep(backing, how);
+        coming.overtaken(backing.id());
         return prepared;
     }
 

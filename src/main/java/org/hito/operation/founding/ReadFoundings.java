@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.command.Commands;
 import org.hito.council.body.Seat;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -33,7 +34,6 @@ public class ReadFoundings implements BesideOverview {
     private final Foundings foundings;
     private final FoundedSoFar soFar;
     private final AdvisersDraft draft;
-    private final TakeUpFounding takeUp;
     private final Appointments appointments;
     private final ProfileWords profile;
     private final WorkingGroups groups;
@@ -41,25 +41,13 @@ public class ReadFoundings implements BesideOverview {
     private final People people;
     private final Moments moments;
     private final MessageSource messages;
+    private final Commands commands;
 
-    ReadFoundings(
-            InitiativeAccess access,
-            Foundings foundings,
-            FoundedSoFar soFar,
-            AdvisersDraft draft,
-            TakeUpFounding takeUp,
-            Appointments appointments,
-            ProfileWords profile,
-            WorkingGroups groups,
-            MyTasks tasks,
-            People people,
-            Moments moments,
-            MessageSource messages) {
+    ReadFoundings(InitiativeAccess access, Foundings foundings, FoundedSoFar soFar, AdvisersDraft draft, Appointments appointments, ProfileWords profile, WorkingGroups groups, MyTasks tasks, People people, Moments moments, MessageSource messages, Commands commands) {
         this.access = access;
         this.foundings = foundings;
         this.soFar = soFar;
         this.draft = draft;
-        this.takeUp = takeUp;
         this.appointments = appointments;
         this.profile = profile;
         this.groups = groups;
@@ -67,6 +55,7 @@ public class ReadFoundings implements BesideOverview {
         this.people = people;
         this.moments = moments;
         this.messages = messages;
+        this.commands = commands;
     }
 
     public FoundingView of(UUID id) {
@@ -88,7 +77,7 @@ public class ReadFoundings implements BesideOverview {
                 told(initiative, founding.thing(), there, details.size()),
                 details,
                 mine.get(TASKS.get(founding.thing())),
-                takeUp.permission(initiative, founding).isGranted() ? List.of("take-up") : List.of());
+                commands.may(new TakeUpFounding.Subject(initiative, founding)));
     }
 
     private List<String> details(Initiative initiative, Founded thing) {

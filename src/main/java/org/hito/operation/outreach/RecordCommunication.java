@@ -7,29 +7,41 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.CommandRoute;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.command.SentForm;
-import org.hito.workflow.task.StartForm;
-import org.hito.workflow.task.StartForms;
+import org.hito.workflow.task.StartFormPage;
 import org.hito.workflow.task.TaskForms;
-import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.http.HttpStatus;
+import org.springframework.ui.Model;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The form with which the team of an initiative records what it told whom. */
-@Component
-public class RecordCommunication implements StartForm {
+/** The team of an initiative records what it communicated to which audience. */
+@CommandRoute(
+        name = "record-communication",
+        summary = "Record a communication to an audience",
+        page = "/initiatives/{id}/communications/new",
+        api = "POST /api/initiatives/{id}/communications",
+        operation = "communication_record",
+        status = HttpStatus.CREATED,
+        notice = "outreach.recorded",
+        back = "/initiatives/{id}/communications")
+@CommandForm(title = "outreach.record",
+        lead = "outreach.record.lead")
+public class RecordCommunication implements FormCommand<Initiative, Communication>, SubjectLoader<Initiative> {
 
-    private static final String FORM = "record-communication";
-
-    private final StartForms forms;
     private final TeamAccess access;
     private final Communications communications;
     private final Trail trail;
@@ -37,17 +49,9 @@ public class RecordCommunication implements StartForm {
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final JsonMapper json;
+    private final InitiativeAccess initiatives;
 
-    RecordCommunication(
-            StartForms forms,
-            TeamAccess access,
-            Communications communications,
-            Trail trail,
-            CurrentActor currentActor,
-            CommunityCalendar calendar,
-            Clock clock,
-            JsonMapper json) {
-        this.forms = forms;
+    RecordCommunication(TeamAccess access, Communications communications, Trail trail, CurrentActor currentActor, CommunityCalendar calendar, Clock clock, JsonMapper json, InitiativeAccess initiatives) {
         this.access = access;
         this.communications = communications;
         this.trail = trail;
@@ -55,31 +59,50 @@ public class RecordCommunication implements StartForm {
         this.calendar = calendar;
         this.clock = clock;
         this.json = json;
+        this.initiatives = initiatives;
+    }
+
+    /** Unlike with other forms of an initiative, a request that names no initiative is answered with 404. */
+    @Override
+    public Initiative find(Target target) {
+        return initiatives.visible(target.id("problem.initiative-not-found"));
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public String page(Initiative initiative) {
+        return "/initiatives/" + initiative.id();
     }
 
-    /** Begins with what the plan asks for next. @param initiative that tells it */
     @Override
-    public FormPrefill prefill(@Nullable UUID initiative) {
-        if (initiative == null) {
-            throw new NotFound("problem.initiative-not-found");
-        }
-        access.mustRecord(initiative);
-        return FormPrefill.of(communications.planned(initiative).stream()
+    public String title(Initiative initiative) {
+        return initiative.name();
+    }
+
+    @Override
+    public UUID initiative(Initiative initiative) {
+        return initiative.id();
+    }
+
+    @Override
+    public Permission permission(Initiative initiative) {
+        return access.permission(initiative);
+    }
+
+    /** Starts with the next planned communication. */
+    @Override
+    public FormPrefill prefill(Initiative initiative) {
+        return FormPrefill.of(communications.planned(initiative.id()).stream()
                 .findFirst()
                 .map(this::known)
                 .orElseGet(json::createObjectNode)
                 .put("day", calendar.today().toString()));
     }
 
-    /** The same beginning with what is planned for another audience. */
-    public TaskForms.Handed handed(UUID initiative, @Nullable String audience) {
-        TaskForms.Handed handed = handed(initiative);
-        return communications.planned(initiative).stream()
+    /** The link can name an audience. The form then starts with what is planned for that audience. */
+    @Override
+    public TaskForms.Handed preselect(TaskForms.Handed handed, Initiative initiative, Target target) {
+        String audience = target.parameter("audience");
+        return communications.planned(initiative.id()).stream()
                 .filter(it -> it.audience().name().equals(audience))
                 .findFirst()
                 .map(it -> handed.about(
@@ -96,26 +119,10 @@ public class RecordCommunication implements StartForm {
         return data;
     }
 
-    public TaskForms.Handed handed(UUID initiative) {
-        return forms.handed(FORM, initiative);
-    }
-
-    /** What a client sent, which may hold the data of the form and nothing else. */
-    @Transactional
-    public Communication submitted(UUID initiative, SentForm sent) {
-        access.mustRecord(initiative);
-        return submitted(initiative, forms.data(FORM, sent));
-    }
-
-    @Transactional
-    public Communication submitted(UUID initiative, ObjectNode sent) {
-        var filled = forms.accept(
-                handed(initiative),
-                sent,
-                initiative,
-                RecordCommunicationForm.class,
-                answers -> answers.notAhead("day", calendar));
-        RecordCommunicationForm form = filled.form();
+    @Override
+    public Communication execute(Initiative subject, FormInput input) {
+        UUID initiative = subject.id();
+        RecordCommunicationForm form = input.validate(RecordCommunicationForm.class, answers -> answers.notAhead("day", calendar));
         Communication made = new Communication(
                 UUID.randomUUID(),
                 initiative,
@@ -137,7 +144,17 @@ public class RecordCommunication implements StartForm {
                 .with("means", made.means().stream().map(Enum::name).toList())
                 .with("documents", made.material())
                 .with("recordedAt", made.recordedAt().toString())
-                .evidence(filled.evidence()));
+                .evidence(input.evidence()));
         return made;
+    }
+
+    @Override
+    public StartFormPage.Around layout(StartFormPage.Around standard, Initiative initiative, Model model) {
+        return standard.about(null);
+    }
+
+    @Override
+    public String location(Communication made) {
+        return "/api/initiatives/" + made.initiative() + "/communications";
     }
 }

@@ -2,6 +2,8 @@ package org.hito.operation.representation;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.initiative.BesideOverview;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -17,7 +19,7 @@ import org.springframework.stereotype.Component;
 /** The register for whoever sees the initiative: its team, the members of its bodies and the auditor. */
 @Component
 @Order(3)
-public class ReadRepresentations implements BesideOverview, OpenAtEnd {
+public class ReadRepresentations implements BesideOverview, OpenAtEnd, SubjectLoader<Representation> {
 
     private final InitiativeAccess access;
     private final TeamAccess team;
@@ -55,8 +57,24 @@ public class ReadRepresentations implements BesideOverview, OpenAtEnd {
         return versions;
     }
 
-    public boolean records(UUID initiative) {
-        return team.permission(initiative).isGranted();
+    @Override
+    public Representation find(Target target) {
+        return versions(target.id("problem.representation-not-found")).get(0);
+    }
+
+    @Override
+    public String page(Representation representation) {
+        return "/representations/" + representation.id();
+    }
+
+    @Override
+    public String title(Representation representation) {
+        return representation.topic();
+    }
+
+    @Override
+    public UUID initiative(Representation representation) {
+        return representation.initiative();
     }
 
     @Override

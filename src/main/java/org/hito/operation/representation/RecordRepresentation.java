@@ -6,98 +6,84 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
 import org.hito.form.FieldError;
 import org.hito.identity.People;
+import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Permission;
 import org.hito.workflow.task.Answers;
-import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpStatus;
 
-/** Director and professional record for what they speak to governments, and go on with it as meetings and results come. */
-@Component
-public class RecordRepresentation extends StartForms.About<UUID> {
-
-    private static final String FORM = "record-representation";
+/** The director or the professional records a matter in which the initiative represents its firms before a government. */
+@Order(1)
+@CommandRoute(
+        name = "record-representation",
+        summary = "Record a matter raised with a government on behalf of firms",
+        page = "/initiatives/{id}/representation/new",
+        api = "POST /api/initiatives/{id}/representation",
+        operation = "representation_record",
+        status = HttpStatus.CREATED,
+        notice = "representation.recorded",
+        back = "/initiatives/{id}/representation")
+@CommandForm(title = "representation.record")
+public class RecordRepresentation implements FormCommand<Initiative, Representation> {
 
     private final Representations representations;
     private final TeamAccess team;
     private final People people;
     private final Trail trail;
     private final CommunityCalendar calendar;
-    private final JsonMapper json;
     private final Clock clock;
 
-    RecordRepresentation(
-            StartForms forms,
-            Representations representations,
-            TeamAccess team,
-            People people,
-            Trail trail,
-            CommunityCalendar calendar,
-            JsonMapper json,
-            Clock clock) {
-        super(forms);
+    RecordRepresentation(Representations representations, TeamAccess team, People people, Trail trail, CommunityCalendar calendar, Clock clock) {
         this.representations = representations;
         this.team = team;
         this.people = people;
         this.trail = trail;
         this.calendar = calendar;
-        this.json = json;
         this.clock = clock;
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public Permission permission(Initiative initiative) {
+        return team.permission(initiative);
     }
 
-    /** @param about an initiative, for something new, or what is recorded already */
     @Override
-    public FormPrefill prefill(@Nullable UUID about) {
-        if (about == null) {
-            throw new BadInput("problem.form-needs-initiative");
-        }
-        if (!representations.exists(about)) {
-            team.mustRecord(about);
-            return FormPrefill.NONE;
-        }
-        Representation last = last(about);
-        team.mustRecord(last.initiative());
-        ObjectNode data = json.valueToTree(last);
-        data.remove(List.of("id", "version", "initiative", "person", "at"));
-        if (last.result() == null) {
-            data.remove("result");
-        }
-        return FormPrefill.of(data);
+    public Representation execute(Initiative initiative, FormInput input) {
+        return save(initiative.id(), null, input);
     }
 
-    /** As it stands, for whoever sees its initiative. */
-    private Representation last(UUID id) {
-        Representation last = representations.versions(id).get(0);
-        team.mustSee(last.initiative(), "problem.representation-not-found");
-        return last;
-    }
-
-    /** @return the id of what is recorded */
     @Override
-    @Transactional
-    public UUID submitted(UUID about, ObjectNode sent) {
-        Representation before = representations.exists(about) ? last(about) : null;
-        UUID initiative = before == null ? about : before.initiative();
-        StartForms.Filled<RecordRepresentationForm> filled =
-                forms.accept(handed(about), sent, initiative, RecordRepresentationForm.class, this::ahead);
+    public Redirect redirect(Initiative initiative, Representation recorded, Redirect standard) {
+        return standard.to("/representations/" + recorded.id());
+    }
+
+    @Override
+    public String location(Representation recorded) {
+        return "/api/representations/" + recorded.id();
+    }
+
+    /**
+     * Validates the input and stores it as the next version.
+     *
+     * @param before null for the first version
+     */
+    Representation save(UUID initiative, @Nullable Representation before, FormInput input) {
+        RecordRepresentationForm form = input.validate(RecordRepresentationForm.class, this::ahead);
         Representation now = Representation.of(
-                before == null ? UUID.randomUUID() : about,
+                before == null ? UUID.randomUUID() : before.id(),
                 before == null ? 1 : before.version() + 1,
                 initiative,
-                filled.form(),
+                form,
                 people.current().id(),
                 clock.instant());
         representations.add(now);
@@ -108,10 +94,10 @@ public class RecordRepresentation extends StartForms.About<UUID> {
                 .with("topic", now.topic())
                 .with("forum", now.forum())
                 .with("outcome", now.outcome().name())
-                .with("data", filled.data())
-                .reference(filled.handed().form().reference())
-                .evidence(filled.evidence()));
-        return now.id();
+                .with("data", input.data())
+                .reference(input.form().reference())
+                .evidence(input.evidence()));
+        return representations.versions(now.id()).get(0);
     }
 
     /** A meeting is recorded once it was held. */

@@ -52,13 +52,6 @@ class Representations implements EvidenceOfRecords {
         return versions;
     }
 
-    boolean exists(UUID id) {
-        return jdbc.sql("SELECT EXISTS (SELECT 1 FROM operation_representation WHERE id = ?)")
-                .param(id)
-                .query(Boolean.class)
-                .single();
-    }
-
     /** Whether a document stands behind something that was recorded, in any version. */
     @Override
     public boolean names(UUID initiative, UUID document) {

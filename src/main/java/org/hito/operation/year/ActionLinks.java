@@ -15,6 +15,7 @@ import org.hito.platform.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
@@ -41,15 +42,9 @@ public class ActionLinks {
     private final CurrentActor currentActor;
     private final Trail trail;
     private final Clock clock;
+    private final ActionAccess access;
 
-    ActionLinks(
-            TellAction tell,
-            Years years,
-            YearActions actions,
-            JdbcClient jdbc,
-            CurrentActor currentActor,
-            Trail trail,
-            Clock clock) {
+    ActionLinks(TellAction tell, Years years, YearActions actions, JdbcClient jdbc, CurrentActor currentActor, Trail trail, Clock clock, ActionAccess access) {
         this.tell = tell;
         this.years = years;
         this.actions = actions;
@@ -57,34 +52,33 @@ public class ActionLinks {
         this.currentActor = currentActor;
         this.trail = trail;
         this.clock = clock;
+        this.access = access;
     }
 
-    /** Takes the place of the one before. Gives the secret part of the address. */
-    @Transactional
-    public String make(UUID initiative, int number, UUID id) {
-        YearAction action = tell.action(initiative, number, id);
+    /** Replaces the action's link, and returns the secret part of the new address. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    String make(PlannedAction subject) {
         String secret = SecretToken.random();
         jdbc.sql(
                         """
                         INSERT INTO operation_action_link (action, hash, made_at) VALUES (?, ?, ?)
                         ON CONFLICT (action) DO UPDATE SET hash = excluded.hash, made_at = excluded.made_at, used_at = NULL
                         """)
-                .params(id, SecretToken.hash(secret), Timestamp.from(clock.instant()))
+                .params(subject.action().id(), SecretToken.hash(secret), Timestamp.from(clock.instant()))
                 .update();
-        record(initiative, number, action, "operation.action-link-made");
+        record(subject, "operation.action-link-made");
         return secret;
     }
 
-    @Transactional
-    public void withdraw(UUID initiative, int number, UUID id) {
-        YearAction action = tell.action(initiative, number, id);
+    @Transactional(propagation = Propagation.MANDATORY)
+    void withdraw(PlannedAction subject) {
         if (jdbc.sql("DELETE FROM operation_action_link WHERE action = ?")
-                        .param(id)
+                        .param(subject.action().id())
                         .update()
                 == 0) {
             throw new NotFound(GONE);
         }
-        record(initiative, number, action, "operation.action-link-withdrawn");
+        record(subject, "operation.action-link-withdrawn");
     }
 
     /** That of an action, for whoever may make it. */
@@ -111,7 +105,7 @@ public class ActionLinks {
         Year year = years.get(found.year());
         YearAction action = actions.of(year.id()).stream()
                 .filter(it ->
-                        it.id().equals(found.action()) && tell.goesOn(year).isGranted())
+                        it.id().equals(found.action()) && access.goesOn(year).isGranted())
                 .findFirst()
                 .orElseThrow(() -> new NotFound(GONE));
         return new Opened(year, action);
@@ -129,11 +123,8 @@ public class ActionLinks {
         });
     }
 
-    private void record(UUID initiative, int number, YearAction action, String event) {
-        years.of(initiative).stream()
-                .filter(it -> it.number() == number)
-                .findFirst()
-                .ifPresent(it -> trail.record(
-                        YearTrail.of(it, event).with("action", action.name()).with("owner", action.owner())));
+    private void record(PlannedAction subject, String event) {
+        YearAction action = subject.action();
+        trail.record(YearTrail.of(subject.year(), event).with("action", action.name()).with("owner", action.owner()));
     }
 }

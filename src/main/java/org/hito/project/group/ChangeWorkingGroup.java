@@ -1,33 +1,44 @@
 package org.hito.project.group;
 
-import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.CommandRoute;
 import org.hito.council.round.VotersOnProject;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.Projects;
 import org.hito.project.register.WorkingGroup;
 import org.hito.project.register.WorkingGroups;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.InboxTasks;
-import org.hito.command.SentForm;
-import org.hito.workflow.task.StartForms;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.core.annotation.Order;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Director and professional change the theme and the members of a working group, and close it. Its projects go on. */
-@Component
-public class ChangeWorkingGroup {
+/** The director or the professional changes the theme, purpose and members of a working group. Members who leave give back their tasks. */
+@Order(2)
+@CommandRoute(
+        name = "form-working-group",
+        summary = "Replace the theme, purpose and members of a working group",
+        page = "/groups/{id}/change",
+        api = "PUT /api/groups/{id}",
+        operation = "workingGroup_change",
+        notice = "project.group.changed")
+@CommandForm(title = "project.group.change",
+        lead = "project.group.change.lead")
+public class ChangeWorkingGroup implements FormCommand<WorkingGroup, WorkingGroup> {
 
-    private final FormWorkingGroup form;
-    private final StartForms forms;
     private final ProjectAccess access;
     private final WorkingGroups groups;
     private final Projects projects;
@@ -35,21 +46,10 @@ public class ChangeWorkingGroup {
     private final People people;
     private final InboxTasks tasks;
     private final Trail trail;
-    private final Clock clock;
+    private final Candidates candidates;
+    private final JsonMapper json;
 
-    ChangeWorkingGroup(
-            FormWorkingGroup form,
-            StartForms forms,
-            ProjectAccess access,
-            WorkingGroups groups,
-            Projects projects,
-            VotersOnProject voters,
-            People people,
-            InboxTasks tasks,
-            Trail trail,
-            Clock clock) {
-        this.form = form;
-        this.forms = forms;
+    ChangeWorkingGroup(ProjectAccess access, WorkingGroups groups, Projects projects, VotersOnProject voters, People people, InboxTasks tasks, Trail trail, Candidates candidates, JsonMapper json) {
         this.access = access;
         this.groups = groups;
         this.projects = projects;
@@ -57,50 +57,37 @@ public class ChangeWorkingGroup {
         this.people = people;
         this.tasks = tasks;
         this.trail = trail;
-        this.clock = clock;
+        this.candidates = candidates;
+        this.json = json;
     }
 
-    /** What a client sent, which may hold the data of the form and nothing else. */
-    @Transactional
-    public WorkingGroup submitted(UUID id, SentForm sent) {
-        form.handed(access.group(id).id());
-        return submitted(id, forms.data(FormWorkingGroup.FORM, sent));
+    @Override
+    public Permission permission(WorkingGroup group) {
+        return access.permissionToChange(group);
     }
 
-    /** Whoever leaves gives back what they had in hand. */
-    @Transactional
-    public WorkingGroup submitted(UUID id, ObjectNode sent) {
-        access.group(id);
-        WorkingGroup before = groups.locked(id);
-        StartForms.Filled<FormWorkingGroupForm> filled =
-                forms.accept(form.handed(id), sent, before.initiative(), FormWorkingGroupForm.class);
-        WorkingGroup group = filled.form().group(id, before.initiative());
+    @Override
+    public FormPrefill prefill(WorkingGroup group) {
+        ObjectNode data = json.createObjectNode().put("theme", group.theme()).put("purpose", group.purpose());
+        data.set("members", json.valueToTree(group.members()));
+        return new FormPrefill(data, Map.of("people", candidates.options(group.members())));
+    }
+
+    @Override
+    public WorkingGroup execute(WorkingGroup before, FormInput input) {
+        UUID id = before.id();
+        WorkingGroup group = input.validate(FormWorkingGroupForm.class).group(id, before.initiative());
         List<UUID> left = others(before, group);
         List<UUID> joined = others(group, before);
         mustNotVote(group, joined);
         groups.change(group);
         tasks.giveBack(left, "group", id);
-        trail.record(of(group, "project.group-changed")
+        trail.record(entry(group, "project.group-changed")
                 .with("was", before.theme())
                 .with("joined", texts(joined))
                 .with("left", texts(left))
-                .reference(filled.handed().form().reference()));
+                .reference(input.form().reference()));
         return group;
-    }
-
-    /** Refuses those who may not, before what they sent is looked at. */
-    public void mustChange(UUID id) {
-        access.mustChange(access.group(id));
-    }
-
-    @Transactional
-    public WorkingGroup close(UUID id, String grounds) {
-        mustChange(id);
-        WorkingGroup group = groups.locked(id);
-        access.mustChange(group);
-        groups.close(id, clock.instant());
-        trail.record(of(group, "project.group-closed").with("grounds", grounds));
-        return groups.locked(id);
     }
 
     /** Whoever carries a project never votes on it, and the roll of a vote is settled when it opens. */
@@ -127,7 +114,7 @@ public class ChangeWorkingGroup {
         return ids.stream().map(UUID::toString).toList();
     }
 
-    private static TrailEntry of(WorkingGroup group, String event) {
+    static TrailEntry entry(WorkingGroup group, String event) {
         return TrailEntry.of(AuditStream.initiative(group.initiative()), event)
                 .with("group", group.id().toString())
                 .with("theme", group.theme());

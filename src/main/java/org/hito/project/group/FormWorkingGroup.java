@@ -7,82 +7,84 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
-import org.hito.platform.BadInput;
+import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
+import org.hito.form.FormOption;
+import org.hito.initiative.Initiative;
+import org.hito.platform.Permission;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.WorkingGroup;
 import org.hito.project.register.WorkingGroups;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpStatus;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
-/** Director and professional form a working group of people whom they name. */
-@Component
-public class FormWorkingGroup extends StartForms.About<WorkingGroup> {
-
-    static final String FORM = "form-working-group";
+/** The director or the professional forms a working group and names its members. */
+@Order(1)
+@CommandRoute(
+        name = "form-working-group",
+        summary = "Form a working group",
+        page = "/initiatives/{id}/groups/new",
+        api = "POST /api/initiatives/{id}/groups",
+        operation = "group_form",
+        status = HttpStatus.CREATED,
+        notice = "project.group.formed",
+        back = "/initiatives/{id}/groups")
+@CommandForm(title = "project.group",
+        lead = "project.group.lead")
+public class FormWorkingGroup implements FormCommand<Initiative, WorkingGroup> {
 
     private final ProjectAccess access;
     private final WorkingGroups groups;
     private final Candidates candidates;
-    private final JsonMapper json;
     private final Trail trail;
     private final Clock clock;
 
-    FormWorkingGroup(
-            StartForms forms,
-            ProjectAccess access,
-            WorkingGroups groups,
-            Candidates candidates,
-            JsonMapper json,
-            Trail trail,
-            Clock clock) {
-        super(forms);
+    FormWorkingGroup(ProjectAccess access, WorkingGroups groups, Candidates candidates, Trail trail, Clock clock) {
         this.access = access;
         this.groups = groups;
         this.candidates = candidates;
-        this.json = json;
         this.trail = trail;
         this.clock = clock;
     }
 
     @Override
-    public String formId() {
-        return FORM;
-    }
-
-    /** For a new group of an initiative, or for a group that is there, with what it has. */
-    @Override
-    public FormPrefill prefill(@Nullable UUID about) {
-        if (about == null) {
-            throw new BadInput("problem.form-needs-initiative");
-        }
-        WorkingGroup group = groups.find(about).orElse(null);
-        if (group == null) {
-            access.mustFormGroups(about);
-            return new FormPrefill(null, Map.of("people", candidates.options(List.of())));
-        }
-        access.mustChange(group);
-        ObjectNode data = json.createObjectNode();
-        data.put("theme", group.theme());
-        data.put("purpose", group.purpose());
-        data.set("members", json.valueToTree(group.members()));
-        return new FormPrefill(data, Map.of("people", candidates.options(group.members())));
+    public Permission permission(Initiative initiative) {
+        return access.permissionToFormGroups(initiative.id());
     }
 
     @Override
-    @Transactional
-    public WorkingGroup submitted(UUID initiative, ObjectNode sent) {
-        StartForms.Filled<FormWorkingGroupForm> filled =
-                forms.accept(handed(initiative), sent, initiative, FormWorkingGroupForm.class);
-        return formed(initiative, filled.form(), filled.handed().form().reference());
+    public FormPrefill prefill(Initiative initiative) {
+        return new FormPrefill(null, options());
     }
 
-    /** The same by a task of its team, which holds the answers to its own form. */
+    /** The people who can become members of a new group. */
+    public Map<String, List<FormOption>> options() {
+        return Map.of("people", candidates.options(List.of()));
+    }
+
+    @Override
+    public WorkingGroup execute(Initiative initiative, FormInput input) {
+        return formed(initiative.id(), input.validate(FormWorkingGroupForm.class), input.form().reference());
+    }
+
+    @Override
+    public Redirect redirect(Initiative initiative, WorkingGroup group, Redirect standard) {
+        return standard.to("/groups/" + group.id());
+    }
+
+    @Override
+    public String location(WorkingGroup group) {
+        return "/api/groups/" + group.id();
+    }
+
+    /** Forms a group from the validated answers of a founding task. */
     @Transactional(propagation = Propagation.MANDATORY)
     public WorkingGroup execute(UUID initiative, FormWorkingGroupForm form) {
         return formed(initiative, form, null);

@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.Trail;
+import org.hito.command.CommandRoute;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.funding.MoneyRefusals;
@@ -18,25 +21,24 @@ import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectTrail;
 import org.hito.project.register.Projects;
 import org.hito.workflow.task.Answers;
-import org.hito.workflow.task.FormPrefill;
-import org.hito.command.SentForm;
-import org.hito.workflow.task.StartForm;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
-import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import tools.jackson.databind.node.ObjectNode;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.springframework.http.HttpStatus;
 
-/**
- * Director and professional record what a project spends, no more than gates have released. The row of the project is locked
- * first, so that two at once cannot both take the last of it.
- */
-@Component
-public class RecordSpending implements StartForm {
+/** The director or the professional records what a project has spent, up to the amount that its gates have released. The project is locked first, so that two requests cannot both spend the last of it. */
+@CommandRoute(
+        name = "record-spending",
+        summary = "Record money that a project has spent",
+        page = "/projects/{id}/spendings/new",
+        api = "POST /api/projects/{id}/spendings",
+        operation = "spending_record",
+        status = HttpStatus.CREATED,
+        notice = "project.spent")
+@CommandForm(title = "project.spend",
+        lead = "project.spend.lead")
+public class RecordSpending implements FormCommand<Project, Spending>, SubjectLoader<Project> {
 
-    private static final String FORM = "record-spending";
-
-    private final StartForms forms;
     private final ProjectAccess access;
     private final TeamAccess team;
     private final Projects projects;
@@ -48,19 +50,7 @@ public class RecordSpending implements StartForm {
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    RecordSpending(
-            StartForms forms,
-            ProjectAccess access,
-            TeamAccess team,
-            Projects projects,
-            ReleasedMoney money,
-            NoMoneyToFirms noMoneyToFirms,
-            CommunityCalendar calendar,
-            MoneyRefusals refusals,
-            Trail trail,
-            CurrentActor currentActor,
-            Clock clock) {
-        this.forms = forms;
+    RecordSpending(ProjectAccess access, TeamAccess team, Projects projects, ReleasedMoney money, NoMoneyToFirms noMoneyToFirms, CommunityCalendar calendar, MoneyRefusals refusals, Trail trail, CurrentActor currentActor, Clock clock) {
         this.access = access;
         this.team = team;
         this.projects = projects;
@@ -74,57 +64,51 @@ public class RecordSpending implements StartForm {
     }
 
     @Override
-    public String formId() {
-        return FORM;
-    }
-
-    @Override
-    public FormPrefill prefill(@Nullable UUID project) {
-        if (project == null) {
+    public Project find(Target target) {
+        if (!target.hasId()) {
             throw new BadInput("problem.form-needs-project");
         }
-        team.permission(access.visible(project).initiative()).require();
-        return FormPrefill.NONE;
+        return access.visible(target.id("problem.project-not-found"));
     }
 
     @Override
-    public Permission permission(@Nullable UUID project) {
-        return permission(projects.get(Objects.requireNonNull(project)));
+    public String page(Project project) {
+        return "/projects/" + project.id();
     }
 
-    /** For whoever sees the project. */
+    @Override
+    public String title(Project project) {
+        return project.name();
+    }
+
+    @Override
+    public UUID initiative(Project project) {
+        return project.initiative();
+    }
+
+    @Override
     public Permission permission(Project project) {
-        Permission permission = team.permission(project.initiative());
-        return permission.isGranted() ? money.permission(project) : permission;
+        return team.permission(project.initiative());
     }
 
-    /** The form for somebody who is about to fill it in. */
-    public TaskForms.Handed offered(UUID project) {
-        return forms.offered(FORM, project);
+    @Override
+    public Permission precondition(Project project) {
+        return money.permission(project);
     }
 
-    /** The form that was handed out to the acting person. */
-    public TaskForms.Handed handed(UUID project) {
-        return forms.handed(FORM, project);
+    @Override
+    public Spending execute(Project project, FormInput input) {
+        return refusals.telling(() -> spend(project.id(), input), input.raw(), () -> ProjectTrail.of(project, "project.spending-refused"));
     }
 
-    /** The same of what a client sent, which may hold the data of the form and nothing else. */
-    public Spending submitted(UUID project, SentForm sent) {
-        handed(project);
-        return submitted(project, forms.data(FORM, sent));
+    @Override
+    public String location(Spending spending) {
+        return "/api/projects/" + spending.project() + "/spendings";
     }
 
-    public Spending submitted(UUID id, ObjectNode sent) {
-        return refusals.telling(
-                () -> spent(id, sent), sent, () -> ProjectTrail.of(projects.get(id), "project.spending-refused"));
-    }
-
-    private Spending spent(UUID id, ObjectNode sent) {
-        TaskForms.Handed handed = handed(id);
+    private Spending spend(UUID id, FormInput input) {
         Project project = projects.locked(id);
-        StartForms.Filled<RecordSpendingForm> filled = forms.accept(
-                handed, sent, project.initiative(), RecordSpendingForm.class, answers -> wrong(project, answers));
-        RecordSpendingForm form = filled.form();
+        RecordSpendingForm form = input.validate(RecordSpendingForm.class, answers -> wrong(project, answers));
         Spending spending = new Spending(
                 UUID.randomUUID(),
                 id,
@@ -146,7 +130,7 @@ public class RecordSpending implements StartForm {
                 .with("documents", spending.evidence())
                 .with("spentFor", spending.purpose())
                 .with("recordedAt", spending.recordedAt().toString())
-                .reference(filled.handed().form().reference()));
+                .reference(input.form().reference()));
         return spending;
     }
 

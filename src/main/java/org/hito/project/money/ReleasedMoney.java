@@ -29,9 +29,11 @@ class ReleasedMoney {
     }
 
     void spend(Project project, Spending spending) {
-        permission(project).require();
+        if (project.frozen()) {
+            throw FundsFrozen.of(project);
+        }
         BigDecimal left = left(project);
-        if (spending.amount().compareTo(left) > 0) {
+        if (left.signum() <= 0 || spending.amount().compareTo(left) > 0) {
             throw new BeyondReleased(left);
         }
         spendings.add(spending);

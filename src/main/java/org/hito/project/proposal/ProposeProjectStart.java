@@ -4,57 +4,99 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.command.ApiView;
+import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.Initiatives;
 import org.hito.platform.BadInput;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.hito.project.paper.ProjectView;
+import org.hito.project.paper.ReadProject;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
-import org.jspecify.annotations.Nullable;
+import org.hito.workflow.task.StartFormPage;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.http.HttpStatus;
+import org.springframework.ui.Model;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
-/** The form with which somebody of an initiative proposes a project. */
-@Component
-public class ProposeProjectStart extends StartForms.About<Project> {
-
-    private static final String FORM = "propose-project";
+/** A member of the team or of a working group proposes a project. */
+@CommandRoute(
+        name = "propose-project",
+        summary = "Propose a project",
+        page = "/initiatives/{id}/projects/new",
+        api = "POST /api/initiatives/{id}/projects",
+        operation = "project_propose",
+        status = HttpStatus.CREATED,
+        back = "/initiatives/{id}/projects")
+@CommandForm(title = "project.propose",
+        lead = "project.propose.lead")
+public class ProposeProjectStart implements FormCommand<Initiative, Project>, SubjectLoader<Initiative>, ApiView<Project, ProjectView> {
 
     private final ProposeProject proposeProject;
     private final ProjectAccess access;
     private final MessageSource texts;
     private final JsonMapper json;
+    private final Initiatives initiatives;
+    private final InitiativeAccess initiativeAccess;
+    private final NoticeOfProposal notice;
+    private final ReadProject read;
 
-    ProposeProjectStart(
-            StartForms forms,
-            ProposeProject proposeProject,
-            ProjectAccess access,
-            MessageSource texts,
-            JsonMapper json) {
-        super(forms);
+    ProposeProjectStart(ProposeProject proposeProject, ProjectAccess access, MessageSource texts, JsonMapper json, Initiatives initiatives, InitiativeAccess initiativeAccess, NoticeOfProposal notice, ReadProject read) {
         this.proposeProject = proposeProject;
         this.access = access;
         this.texts = texts;
         this.json = json;
+        this.initiatives = initiatives;
+        this.initiativeAccess = initiativeAccess;
+        this.notice = notice;
+        this.read = read;
     }
 
+    /** Members of a working group propose without seeing the initiative, so only the permission hides it from outsiders. */
     @Override
-    public String formId() {
-        return FORM;
-    }
-
-    @Override
-    public FormPrefill prefill(@Nullable UUID initiative) {
-        if (initiative == null) {
+    public Initiative find(Target target) {
+        if (!target.hasId()) {
             throw new BadInput("problem.form-needs-initiative");
         }
-        access.mustPropose(initiative);
+        return initiatives.get(target.id("problem.initiative-not-found"));
+    }
+
+    @Override
+    public String page(Initiative initiative) {
+        return "/initiatives/" + initiative.id();
+    }
+
+    @Override
+    public String title(Initiative initiative) {
+        return initiative.name();
+    }
+
+    @Override
+    public UUID initiative(Initiative initiative) {
+        return initiative.id();
+    }
+
+    @Override
+    public Permission permission(Initiative initiative) {
+        return access.permissionToPropose(initiative);
+    }
+
+    @Override
+    public FormPrefill prefill(Initiative subject) {
+        UUID initiative = subject.id();
         List<FormOption> groups = access.proposingGroups(initiative).stream()
                 .map(it -> new FormOption(it.id().toString(), it.theme()))
                 .toList();
@@ -82,14 +124,10 @@ public class ProposeProjectStart extends StartForms.About<Project> {
                 texts.getMessage("project.no-group", null, LocaleContextHolder.getLocale()));
     }
 
-    /** Holds what was sent against the form and begins the project. */
     @Override
-    @Transactional
-    public Project submitted(UUID initiative, ObjectNode sent) {
-        StartForms.Filled<ProposeProjectForm> filled = forms.accept(
-                handed(initiative),
-                sent,
-                initiative,
+    public Project execute(Initiative subject, FormInput input) {
+        UUID initiative = subject.id();
+        ProposeProjectForm form = input.validate(
                 ProposeProjectForm.class,
                 answers -> answers.text("group")
                                         .filter(it -> !it.equals(ProposeProjectForm.NO_GROUP))
@@ -98,9 +136,28 @@ public class ProposeProjectStart extends StartForms.About<Project> {
                         ? List.of()
                         : List.of(FieldError.of("group", "required")));
         return proposeProject.execute(
-                filled.form().proposal(initiative),
-                filled.form().told(),
-                filled.handed().form(),
-                filled.data());
+                form.proposal(initiative),
+                form.told(),
+                input.form().form(), input.data());
+    }
+
+    @Override
+    public StartFormPage.Around layout(StartFormPage.Around standard, Initiative initiative, Model model) {
+        return initiativeAccess.seesMoreThanName(initiative) ? standard : standard.back("/projects", initiative.name());
+    }
+
+    @Override
+    public Redirect redirect(Initiative initiative, Project project, Redirect standard) {
+        return standard.to("/projects/" + project.id()).notice(notice.of(project));
+    }
+
+    @Override
+    public String location(Project project) {
+        return "/api/projects/" + project.id();
+    }
+
+    @Override
+    public ProjectView view(Project project) {
+        return read.of(project.id());
     }
 }

@@ -14,6 +14,7 @@ import org.hito.council.round.RoundAccess;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
+import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
@@ -23,6 +24,7 @@ import org.hito.platform.CurrentActor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.past.Past;
 import org.hito.workflow.task.MyTasks;
@@ -162,15 +164,16 @@ public class ProjectAccess {
         return group != null && groups.groupsOf(currentActor.person()).contains(group);
     }
 
-    /** Director and professional form working groups, while the initiative is at work. */
-    public void mustFormGroups(UUID initiative) {
-        access.visible(initiative);
-        mustRun(initiative, "problem.only-team-forms-groups");
-        initiatives.mustBeAtWork(initiative);
+    /** The director and the professional form working groups, while the initiative is at work. */
+    public Permission permissionToFormGroups(UUID initiative) {
+        return runs(initiative)
+                ? initiatives.status(initiative).work()
+                : Permission.granted().unless(true, () -> new NotAllowed("problem.only-team-forms-groups"));
     }
 
-    public boolean mayFormGroups(UUID initiative) {
-        return runs(initiative) && initiatives.status(initiative).atWork();
+    /** Those who form working groups also change and close the open ones. */
+    public Permission permissionToChange(WorkingGroup group) {
+        return permissionToFormGroups(group.initiative()).unless(!group.open(), () -> new StateMoved("problem.group-closed"));
     }
 
     /** The groups of an initiative as far as the acting person is told of them: all to whoever sees its work, their own to members. */
@@ -206,20 +209,6 @@ public class ProjectAccess {
                 .orElseThrow(() -> new NotFound("problem.group-not-found"));
     }
 
-    /** Director and professional change a group that is open, while its initiative is at work. */
-    public void mustChange(WorkingGroup group) {
-        group(group.id());
-        mustRun(group.initiative(), "problem.only-team-forms-groups");
-        initiatives.mustBeAtWork(group.initiative());
-        if (!group.open()) {
-            throw new StateMoved("problem.group-closed");
-        }
-    }
-
-    public boolean mayChange(WorkingGroup group) {
-        return group.open() && mayFormGroups(group.initiative());
-    }
-
     /** Whether the acting person sees the work in all projects of an initiative: its team and auditors. */
     public boolean seesWorkOf(UUID initiative) {
         return seesWork(access.sight(initiatives.get(initiative)));
@@ -231,28 +220,22 @@ public class ProjectAccess {
                 || myGroups().stream().anyMatch(it -> it.initiative().equals(initiative));
     }
 
-    private void mustRun(UUID initiative, String problem) {
-        if (!runs(initiative)) {
-            throw new NotAllowed(problem);
-        }
-    }
-
     private boolean runs(UUID initiative) {
         return team.membershipsOf(currentActor.person(), List.of(initiative)).stream()
                 .anyMatch(it -> it.role() != TeamRole.SECRETARY);
     }
 
-    /** Members of the team and of working groups propose, while the initiative is at work. */
-    public void mustPropose(UUID initiative) {
-        if (!mayPropose(initiative)) {
-            access.visible(initiative);
-            throw new NotAllowed("problem.only-members-propose");
-        }
-        initiatives.mustBeAtWork(initiative);
+    /** Members of the team and of working groups propose projects, while the initiative is at work. Outsiders get a 404. */
+    public Permission permissionToPropose(Initiative initiative) {
+        return Permission.granted()
+                .unless(!mayPropose(initiative.id()), () -> access.seesMoreThanName(initiative)
+                        ? new NotAllowed("problem.only-members-propose")
+                        : new NotFound("problem.initiative-not-found"))
+                .and(initiative.status().work());
     }
 
     /** Whether the acting person belongs to the initiative or to one of its groups that are open. */
-    public boolean mayPropose(UUID initiative) {
+    private boolean mayPropose(UUID initiative) {
         return inTeam(initiative) || groups.proposes(initiative, currentActor.person());
     }
 

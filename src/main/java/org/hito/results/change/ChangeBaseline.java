@@ -8,6 +8,8 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
 import org.hito.council.round.PutToVote;
 import org.hito.form.FieldError;
 import org.hito.initiative.Initiatives;
@@ -18,19 +20,25 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
-import org.hito.results.indicator.IndicatorStart;
-import org.hito.results.indicator.Indicators;
 import org.hito.results.indicator.TargetDays;
 import org.hito.workflow.task.Answers;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.databind.node.ObjectNode;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.springframework.core.annotation.Order;
 
-/** Asks the council of an initiative whether an indicator may be judged from another baseline. */
-@Component
-public class ChangeBaseline extends IndicatorStart<BaselineChange> {
+/** Asks the initiative's council to approve another baseline for an indicator. */
+@Order(4)
+@CommandRoute(
+        name = "change-baseline",
+        summary = "Ask the council to approve another baseline",
+        page = "/indicators/{id}/baseline-changes",
+        operation = "indicator_change",
+        may = "change",
+        notice = "results.change.noted")
+@CommandForm(title = "results.change",
+        lead = "results.change.lead")
+public class ChangeBaseline implements FormCommand<Indicator, None> {
 
     private final BaselineChanges changes;
     private final BaselineQuestion question;
@@ -40,20 +48,9 @@ public class ChangeBaseline extends IndicatorStart<BaselineChange> {
     private final CurrentActor currentActor;
     private final CommunityCalendar calendar;
     private final Clock clock;
+    private final TeamAccess access;
 
-    ChangeBaseline(
-            StartForms forms,
-            Indicators indicators,
-            BaselineChanges changes,
-            BaselineQuestion question,
-            TeamAccess access,
-            Initiatives initiatives,
-            PutToVote council,
-            Trail trail,
-            CurrentActor currentActor,
-            CommunityCalendar calendar,
-            Clock clock) {
-        super(forms, indicators, access);
+    ChangeBaseline(BaselineChanges changes, BaselineQuestion question, Initiatives initiatives, PutToVote council, Trail trail, CurrentActor currentActor, CommunityCalendar calendar, Clock clock, TeamAccess access) {
         this.changes = changes;
         this.question = question;
         this.initiatives = initiatives;
@@ -62,16 +59,17 @@ public class ChangeBaseline extends IndicatorStart<BaselineChange> {
         this.currentActor = currentActor;
         this.calendar = calendar;
         this.clock = clock;
+        this.access = access;
     }
 
     @Override
-    public String formId() {
-        return "change-baseline";
+    public Permission permission(Indicator indicator) {
+        return access.permission(indicator.initiative());
     }
 
     @Override
-    public Permission permission(Indicator it) {
-        return super.permission(it)
+    public Permission precondition(Indicator it) {
+        return Permission.granted()
                 .unless(it.baseline() == null, () -> new StateMoved("problem.baseline-missing", it.name()))
                 .unless(
                         initiatives.get(it.initiative()).body() == null,
@@ -82,14 +80,9 @@ public class ChangeBaseline extends IndicatorStart<BaselineChange> {
     }
 
     @Override
-    @Transactional
-    public BaselineChange submitted(UUID id, ObjectNode sent) {
-        TaskForms.Handed handed = handed(id);
-        Indicator indicator = indicators.locked(id);
-        ChangeBaselineForm form = forms.accept(
-                        handed, sent, null, ChangeBaselineForm.class, answers -> wrong(indicator, answers))
-                .form();
-        permission(indicator).require();
+    public None execute(Indicator indicator, FormInput input) {
+        UUID id = indicator.id();
+        ChangeBaselineForm form = input.validate(ChangeBaselineForm.class, answers -> wrong(indicator, answers));
         UUID item = council.execute(question.about(indicator, form));
         BaselineChange asked = new BaselineChange(
                 UUID.randomUUID(),
@@ -112,7 +105,7 @@ public class ChangeBaseline extends IndicatorStart<BaselineChange> {
                 .with("item", item.toString())
                 .with("grounds", asked.grounds())
                 .with("askedAt", now.toString()));
-        return asked;
+        return None.NONE;
     }
 
     /** Series follow one another, and nothing is measured before it happens. */

@@ -8,28 +8,36 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.CommandRoute;
 import org.hito.identity.People;
+import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.BadInput;
+import org.hito.platform.Permission;
 import org.hito.platform.web.Amounts;
 import org.hito.platform.web.Moments;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.IndicatorSubject;
 import org.hito.results.indicator.Indicators;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
-import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Director and professional say what is evaluated, and say it anew as the initiative goes on. */
-@Component
-public class DesignEvaluation extends StartForms.About<EvaluationDesign> {
-
-    private static final String FORM = "design-evaluation";
+/** The director or the professional defines what is evaluated. Each change is stored as a new version. */
+@CommandRoute(
+        name = "design-evaluation",
+        summary = "Replace the evaluation design with a new version",
+        page = "/initiatives/{id}/results/design/change",
+        api = "PUT /api/initiatives/{id}/evaluation-design",
+        operation = "design_change",
+        notice = "results.design.saved",
+        back = "/initiatives/{id}/results/design")
+@CommandForm(title = "results.design.title",
+        button = "results.design.do")
+public class DesignEvaluation implements FormCommand<Initiative, EvaluationDesign> {
 
     private final EvaluationDesigns designs;
     private final Indicators indicators;
@@ -41,18 +49,7 @@ public class DesignEvaluation extends StartForms.About<EvaluationDesign> {
     private final JsonMapper json;
     private final Clock clock;
 
-    DesignEvaluation(
-            StartForms forms,
-            EvaluationDesigns designs,
-            Indicators indicators,
-            TeamAccess team,
-            People people,
-            Trail trail,
-            Amounts amounts,
-            Moments moments,
-            JsonMapper json,
-            Clock clock) {
-        super(forms);
+    DesignEvaluation(EvaluationDesigns designs, Indicators indicators, TeamAccess team, People people, Trail trail, Amounts amounts, Moments moments, JsonMapper json, Clock clock) {
         this.designs = designs;
         this.indicators = indicators;
         this.team = team;
@@ -65,17 +62,14 @@ public class DesignEvaluation extends StartForms.About<EvaluationDesign> {
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public Permission permission(Initiative initiative) {
+        return team.permission(initiative);
     }
 
-    /** It begins as it stands; the first one with the baselines that are frozen already. */
+    /** Starts with the last version. The first version starts with the baselines that are already frozen. */
     @Override
-    public FormPrefill prefill(@Nullable UUID initiative) {
-        if (initiative == null) {
-            throw new BadInput("problem.form-needs-initiative");
-        }
-        team.mustRecord(initiative);
+    public FormPrefill prefill(Initiative subject) {
+        UUID initiative = subject.id();
         ObjectNode data = json.createObjectNode();
         designs.last(initiative)
                 .ifPresentOrElse(
@@ -114,25 +108,24 @@ public class DesignEvaluation extends StartForms.About<EvaluationDesign> {
     }
 
     @Override
-    @Transactional
-    public EvaluationDesign submitted(UUID initiative, ObjectNode sent) {
-        StartForms.Filled<DesignEvaluationForm> filled =
-                forms.accept(handed(initiative), sent, initiative, DesignEvaluationForm.class);
+    public EvaluationDesign execute(Initiative subject, FormInput input) {
+        UUID initiative = subject.id();
+        DesignEvaluationForm form = input.validate(DesignEvaluationForm.class);
         int before = designs.last(initiative).map(EvaluationDesign::version).orElse(0);
         EvaluationDesign now = new EvaluationDesign(
                 initiative,
                 before + 1,
-                filled.form().initiative(),
-                filled.form().cluster(),
+                form.initiative(),
+                form.cluster(),
                 people.current().id(),
                 clock.instant());
         designs.add(now);
         trail.record(TrailEntry.of(
                         AuditStream.initiative(initiative),
                         before == 0 ? "results.evaluation-designed" : "results.evaluation-design-changed")
-                .with("data", filled.data())
-                .reference(filled.handed().form().reference())
-                .evidence(filled.evidence()));
+                .with("data", input.data())
+                .reference(input.form().reference())
+                .evidence(input.evidence()));
         return now;
     }
 }

@@ -3,54 +3,53 @@ package org.hito.results.indicator;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
-import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.databind.node.ObjectNode;
+import org.hito.platform.Permission;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.springframework.core.annotation.Order;
 
-/** Says where an indicator is to arrive after the targets that it has; what was set before stays. */
-@Component
-public class AddTargets extends IndicatorStart<Indicator> {
+/** Adds targets after the last one of an indicator. Earlier targets stay. */
+@Order(3)
+@CommandRoute(
+        name = "add-targets",
+        summary = "Add targets after an indicator's last one",
+        page = "/indicators/{id}/targets",
+        operation = "indicator_aim",
+        may = "aim",
+        notice = "results.aim.noted")
+@CommandForm(title = "results.aim",
+        lead = "results.aim.lead")
+public class AddTargets implements FormCommand<Indicator, None> {
 
     private final IndicatorTable table;
     private final IndicatorTrail trail;
     private final CommunityCalendar calendar;
+    private final TeamAccess access;
 
-    AddTargets(
-            StartForms forms,
-            Indicators indicators,
-            TeamAccess access,
-            IndicatorTable table,
-            IndicatorTrail trail,
-            CommunityCalendar calendar) {
-        super(forms, indicators, access);
+    AddTargets(IndicatorTable table, IndicatorTrail trail, CommunityCalendar calendar, TeamAccess access) {
         this.table = table;
         this.trail = trail;
         this.calendar = calendar;
+        this.access = access;
     }
 
     @Override
-    public String formId() {
-        return "add-targets";
+    public Permission permission(Indicator indicator) {
+        return access.permission(indicator.initiative());
     }
 
     @Override
-    @Transactional
-    public Indicator submitted(UUID id, ObjectNode sent) {
-        TaskForms.Handed handed = handed(id);
-        Indicator indicator = indicators.locked(id);
-        List<Target> targets = forms.accept(
-                        handed, sent, null, AddTargetsForm.class, answers -> TargetDays.after(last(indicator), answers))
-                .form()
-                .targets();
+    public None execute(Indicator indicator, FormInput input) {
+        List<Target> targets = input.validate(AddTargetsForm.class, answers -> TargetDays.after(last(indicator), answers)).targets();
         Series running = indicator.running();
-        table.aim(id, running.number(), running.targets().size(), targets);
+        table.aim(indicator.id(), running.number(), running.targets().size(), targets);
         trail.aimed(indicator, targets);
-        return indicators.seen(id);
+        return None.NONE;
     }
 
     /** Nobody sets afterwards what should have been reached: targets are for days still to come. */

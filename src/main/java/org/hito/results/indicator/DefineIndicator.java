@@ -7,32 +7,45 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.form.FieldError;
 import org.hito.identity.PersonView;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.hito.platform.PlainName;
 import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.command.SentForm;
-import org.hito.workflow.task.StartForm;
-import org.hito.workflow.task.StartForms;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.http.HttpStatus;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The form with which the team of an initiative says what will be measured. */
-@Component
-public class DefineIndicator implements StartForm {
-
-    private static final String FORM = "define-indicator";
+/** The team of an initiative defines an indicator. */
+@CommandRoute(
+        name = "define-indicator",
+        summary = "Define an indicator",
+        page = "/initiatives/{id}/results/new",
+        api = "POST /api/initiatives/{id}/indicators",
+        operation = "indicator_define",
+        status = HttpStatus.CREATED,
+        notice = "results.defined",
+        back = "/initiatives/{id}/results")
+@CommandForm(title = "results.define",
+        lead = "results.define.lead",
+        branching = true)
+public class DefineIndicator implements FormCommand<Initiative, Indicator>, SubjectLoader<Initiative> {
     private static final Pattern UNIT = Pattern.compile("\\(([^()]{1,60})\\)$");
 
-    private final StartForms forms;
     private final TeamAccess access;
     private final Responsible responsible;
     private final IndicatorTable table;
@@ -40,17 +53,9 @@ public class DefineIndicator implements StartForm {
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final JsonMapper json;
+    private final InitiativeAccess initiatives;
 
-    DefineIndicator(
-            StartForms forms,
-            TeamAccess access,
-            Responsible responsible,
-            IndicatorTable table,
-            IndicatorTrail trail,
-            CommunityCalendar calendar,
-            Clock clock,
-            JsonMapper json) {
-        this.forms = forms;
+    DefineIndicator(TeamAccess access, Responsible responsible, IndicatorTable table, IndicatorTrail trail, CommunityCalendar calendar, Clock clock, JsonMapper json, InitiativeAccess initiatives) {
         this.access = access;
         this.responsible = responsible;
         this.table = table;
@@ -58,33 +63,47 @@ public class DefineIndicator implements StartForm {
         this.calendar = calendar;
         this.clock = clock;
         this.json = json;
+        this.initiatives = initiatives;
+    }
+
+    /** Unlike with other forms of an initiative, a request that names no initiative is answered with 404. */
+    @Override
+    public Initiative find(Target target) {
+        return initiatives.visible(target.id("problem.initiative-not-found"));
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public String page(Initiative initiative) {
+        return "/initiatives/" + initiative.id();
     }
 
-    /** @param initiative of which it tells */
     @Override
-    public FormPrefill prefill(@Nullable UUID initiative) {
-        if (initiative == null) {
-            throw new NotFound("problem.initiative-not-found");
-        }
-        access.mustRecord(initiative);
-        List<PersonView> team = responsible.of(initiative);
+    public String title(Initiative initiative) {
+        return initiative.name();
+    }
+
+    @Override
+    public UUID initiative(Initiative initiative) {
+        return initiative.id();
+    }
+
+    @Override
+    public Permission permission(Initiative initiative) {
+        return access.permission(initiative);
+    }
+
+    @Override
+    public FormPrefill prefill(Initiative initiative) {
+        List<PersonView> team = responsible.of(initiative.id());
         ObjectNode data = json.createObjectNode();
         team.stream().findFirst().ifPresent(it -> data.put("responsible", it.username()));
         return new FormPrefill(data, Map.of("team", Responsible.options(team)));
     }
 
-    public TaskForms.Handed handed(UUID initiative) {
-        return forms.handed(FORM, initiative);
-    }
-
-    /** @param name as a plan or a project calls it, its unit in brackets behind it; null for none */
-    public TaskForms.Handed handed(UUID initiative, @Nullable String name) {
-        TaskForms.Handed handed = handed(initiative);
+    /** The link can give the name that a plan or a project uses, followed by the unit in brackets. */
+    @Override
+    public TaskForms.Handed preselect(TaskForms.Handed handed, Initiative initiative, Target target) {
+        String name = target.parameter("name");
         if (name == null || name.isBlank()) {
             return handed;
         }
@@ -93,22 +112,10 @@ public class DefineIndicator implements StartForm {
         return handed.about(name.strip(), unit.find() ? known.put("unit", unit.group(1)) : known);
     }
 
-    /** What a client sent, which may hold the data of the form and nothing else. */
-    @Transactional
-    public Indicator submitted(UUID initiative, SentForm sent) {
-        access.mustRecord(initiative);
-        return submitted(initiative, forms.data(FORM, sent));
-    }
-
-    @Transactional
-    public Indicator submitted(UUID initiative, ObjectNode sent) {
-        DefineIndicatorForm form = forms.accept(
-                        handed(initiative),
-                        sent,
-                        null,
-                        DefineIndicatorForm.class,
-                        answers -> wrong(initiative, answers))
-                .form();
+    @Override
+    public Indicator execute(Initiative subject, FormInput input) {
+        UUID initiative = subject.id();
+        DefineIndicatorForm form = input.validate(DefineIndicatorForm.class, answers -> wrong(initiative, answers));
         Baseline baseline = baseline(form);
         UUID person = responsible.of(initiative).stream()
                 .filter(it -> it.username().equals(form.responsible()))
@@ -132,6 +139,16 @@ public class DefineIndicator implements StartForm {
         table.add(made);
         trail.defined(made);
         return table.find(made.id()).orElseThrow();
+    }
+
+    @Override
+    public Redirect redirect(Initiative initiative, Indicator made, Redirect standard) {
+        return standard.to("/indicators/" + made.id());
+    }
+
+    @Override
+    public String location(Indicator made) {
+        return "/api/indicators/" + made.id();
     }
 
     private List<FieldError> wrong(UUID initiative, Answers answers) {

@@ -1,62 +1,57 @@
 package org.hito.results.indicator;
 
-import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.hito.workflow.task.StartForms;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.databind.node.ObjectNode;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.springframework.core.annotation.Order;
 
-/** Gives an indicator without baseline the one from which it will be judged. */
-@Component
-public class FreezeBaseline extends IndicatorStart<Indicator> {
+/** Sets the baseline of an indicator that has none. */
+@Order(2)
+@CommandRoute(
+        name = "freeze-baseline",
+        summary = "Freeze the baseline of an indicator that has none",
+        page = "/indicators/{id}/baseline",
+        operation = "indicator_freeze",
+        may = "freeze",
+        notice = "results.baseline.noted")
+@CommandForm(title = "results.baseline",
+        lead = "results.baseline.lead")
+public class FreezeBaseline implements FormCommand<Indicator, None> {
 
     private final IndicatorTable table;
     private final IndicatorTrail trail;
     private final CommunityCalendar calendar;
+    private final TeamAccess access;
 
-    FreezeBaseline(
-            StartForms forms,
-            Indicators indicators,
-            TeamAccess access,
-            IndicatorTable table,
-            IndicatorTrail trail,
-            CommunityCalendar calendar) {
-        super(forms, indicators, access);
+    FreezeBaseline(IndicatorTable table, IndicatorTrail trail, CommunityCalendar calendar, TeamAccess access) {
         this.table = table;
         this.trail = trail;
         this.calendar = calendar;
+        this.access = access;
     }
 
     @Override
-    public String formId() {
-        return "freeze-baseline";
+    public Permission permission(Indicator indicator) {
+        return access.permission(indicator.initiative());
     }
 
     @Override
-    public Permission permission(Indicator it) {
-        return super.permission(it)
+    public Permission precondition(Indicator it) {
+        return Permission.granted()
                 .unless(it.baseline() != null, () -> new StateMoved("problem.baseline-frozen", it.name()));
     }
 
     @Override
-    @Transactional
-    public Indicator submitted(UUID id, ObjectNode sent) {
-        Baseline baseline = forms.accept(
-                        handed(id),
-                        sent,
-                        null,
-                        FreezeBaselineForm.class,
-                        answers -> answers.notAhead("baselineDate", calendar))
-                .form()
-                .read();
-        Indicator indicator = indicators.locked(id);
-        permission(indicator).require();
-        table.freeze(id, indicator.running().number(), baseline);
+    public None execute(Indicator indicator, FormInput input) {
+        Baseline baseline = input.validate(FreezeBaselineForm.class, answers -> answers.notAhead("baselineDate", calendar)).read();
+        table.freeze(indicator.id(), indicator.running().number(), baseline);
         trail.frozen(indicator, baseline);
-        return indicators.seen(id);
+        return None.NONE;
     }
 }

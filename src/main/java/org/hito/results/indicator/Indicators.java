@@ -10,7 +10,6 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.NotFound;
 import org.hito.platform.past.Past;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -70,16 +69,6 @@ public class Indicators {
         Indicator indicator = table.find(id).orElseThrow(() -> new NotFound(NOT_FOUND));
         team.mustSee(indicator.initiative(), NOT_FOUND);
         return indicator;
-    }
-
-    /** The same for those who may record something about it. */
-    public Indicator recorded(@Nullable UUID id) {
-        if (id == null) {
-            throw new NotFound(NOT_FOUND);
-        }
-        Indicator seen = seen(id);
-        team.mustRecord(seen.initiative());
-        return seen;
     }
 
     /** The same, while nobody else changes it or measures. */

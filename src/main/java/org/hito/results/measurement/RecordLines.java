@@ -1,5 +1,7 @@
 package org.hito.results.measurement;
 
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Clock;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -14,24 +16,31 @@ import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.CommandRoute;
+import org.hito.command.ExtraKeys;
+import org.hito.command.InputCheck;
+import org.hito.command.InputChecks;
+import org.hito.command.InputCommand;
 import org.hito.form.FieldError;
+import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.Permission;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
-import org.hito.workflow.task.FormSubmission;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
-/**
- * Records measurements of many indicators, and of many firms, as a spreadsheet has them. It is looked at first; then all come in, or
- * those that are right while the others stay to be mended.
- */
-@Component
-public class RecordLines {
+/** Records measurements of many indicators and firms from the lines of a spreadsheet: all of them, or none if one is invalid. It also reads files and previews lines. */
+@CommandRoute(
+        name = RecordLines.NAME,
+        summary = "Record lines of measurements: all of them, or none",
+        page = "/initiatives/{id}/results/lines",
+        api = "POST /api/initiatives/{id}/measurements",
+        operation = "indicator_lines",
+        customPage = true)
+public class RecordLines implements InputCommand<Initiative, RecordLines.SentLines, RecordLines.Recorded> {
 
-    private static final String ACT = "record-lines";
+    static final String NAME = "record-lines";
     private static final String LINES = "lines";
     private static final int MOST = 2_000;
 
@@ -41,32 +50,22 @@ public class RecordLines {
     private final RecordMeasurement record;
     private final FirmValues firms;
     private final TeamAccess access;
-    private final FormSubmission submission;
     private final CurrentActor currentActor;
     private final Trail trail;
     private final Clock clock;
+    private final InputChecks checks;
 
-    RecordLines(
-            Indicators indicators,
-            LinesOfText lines,
-            JudgeLines judge,
-            RecordMeasurement record,
-            FirmValues firms,
-            TeamAccess access,
-            FormSubmission submission,
-            CurrentActor currentActor,
-            Trail trail,
-            Clock clock) {
+    RecordLines(Indicators indicators, LinesOfText lines, JudgeLines judge, RecordMeasurement record, FirmValues firms, TeamAccess access, CurrentActor currentActor, Trail trail, Clock clock, InputChecks checks) {
         this.indicators = indicators;
         this.lines = lines;
         this.judge = judge;
         this.record = record;
         this.firms = firms;
         this.access = access;
-        this.submission = submission;
         this.currentActor = currentActor;
         this.trail = trail;
         this.clock = clock;
+        this.checks = checks;
     }
 
     /**
@@ -77,8 +76,13 @@ public class RecordLines {
      */
     public record Brought(String text, List<String> sheets) {}
 
-    /** @param left lines that were not right, below their headings; empty once all are recorded */
-    public record Taken(int recorded, String left) {}
+    /**
+     * @param text a line for each value: indicator, day, value and source, separated by tabs or semicolons
+     * @param others unknown keys
+     */
+    public record SentLines(@Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}
+
+    public record Recorded(int recorded) {}
 
     /** Reads a file for whoever may record what is in it; nothing is recorded. */
     public Brought bring(UUID initiative, String name, byte[] content) {
@@ -93,34 +97,29 @@ public class RecordLines {
         return read(initiative, text);
     }
 
-    /**
-     * All of them, or none.
-     *
-     * @param others keys that were sent beside the text
-     * @return how many were recorded
-     */
-    @Transactional
-    public int execute(UUID initiative, @Nullable String text, @Nullable Map<String, ?> others) {
-        access.mustRecord(initiative);
-        submission.act(ACT, others).refuseIfInvalid();
-        List<ReadLine> read = read(initiative, text);
-        submission.refuse(ACT, errors(read));
-        keep(initiative, read);
-        return read.size();
+    @Override
+    public Permission permission(Initiative initiative) {
+        return access.permission(initiative);
     }
 
-    /** Those of lines in which nothing is wrong. */
-    @Transactional
-    public Taken right(UUID initiative, @Nullable String text, @Nullable Map<String, ?> others) {
-        access.mustRecord(initiative);
-        submission.act(ACT, others).refuseIfInvalid();
+    @Override
+    public Recorded execute(Initiative initiative, SentLines input, InputCheck check) {
+        check.validate();
+        List<ReadLine> read = read(initiative.id(), input.text());
+        checks.reject(NAME, errors(read));
+        keep(initiative.id(), read);
+        return new Recorded(read.size());
+    }
+
+    /** Records the lines without errors, and returns the others. */
+    RecordValidLines.TakenIn recordValid(UUID initiative, @Nullable String text) {
         List<ReadLine> read = read(initiative, text);
         Set<Integer> wrong =
                 read.stream().filter(it -> !it.right()).map(ReadLine::number).collect(Collectors.toSet());
         List<ReadLine> right =
                 read.stream().filter(it -> !wrong.contains(it.number())).toList();
         keep(initiative, right);
-        return new Taken(
+        return new RecordValidLines.TakenIn(
                 right.size(),
                 wrong.isEmpty() ? "" : lines.only(Objects.requireNonNullElse(text, ""), names(initiative), wrong));
     }
@@ -139,11 +138,11 @@ public class RecordLines {
         List<Indicator> known = indicators.of(initiative);
         List<PastedLine> pasted = lines.read(text == null ? "" : text, names(known));
         if (pasted.isEmpty()) {
-            submission.refuse(ACT, List.of(FieldError.of(LINES, "required")));
+            checks.reject(NAME, List.of(FieldError.of(LINES, "required")));
         }
         if (pasted.size() > MOST) {
-            submission.refuse(
-                    ACT,
+            checks.reject(
+                    NAME,
                     List.of(new FieldError(
                             LINES, "max", Map.of("kind", "list", "limit", MOST, "actual", pasted.size()))));
         }

@@ -10,28 +10,41 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.CommandRoute;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.Permission;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
-import org.hito.results.indicator.IndicatorStart;
 import org.hito.results.indicator.Indicators;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.StartForms;
-import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpStatus;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The form with which the team of an initiative records a value of an indicator. */
-@Component
-public class RecordMeasurement extends IndicatorStart<Measurement> {
+/** The team of an initiative records or corrects a value of an indicator. */
+@Order(1)
+@CommandRoute(
+        name = "record-measurement",
+        summary = "Record a measurement of an indicator",
+        page = "/indicators/{id}/measurements",
+        operation = "indicator_measure",
+        may = "measure",
+        notice = "results.measurements.noted",
+        status = HttpStatus.CREATED)
+@CommandForm(title = "results.measurements",
+        lead = "results.measurements.lead")
+public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
 
     private final Measurements measurements;
     private final MeasurementCorrections corrections;
@@ -41,20 +54,10 @@ public class RecordMeasurement extends IndicatorStart<Measurement> {
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final JsonMapper json;
+    private final TeamAccess access;
+    private final Indicators indicators;
 
-    RecordMeasurement(
-            StartForms forms,
-            Indicators indicators,
-            TeamAccess access,
-            Measurements measurements,
-            MeasurementCorrections corrections,
-            LateMeasurements late,
-            Trail trail,
-            CurrentActor currentActor,
-            CommunityCalendar calendar,
-            Clock clock,
-            JsonMapper json) {
-        super(forms, indicators, access);
+    RecordMeasurement(Measurements measurements, MeasurementCorrections corrections, LateMeasurements late, Trail trail, CurrentActor currentActor, CommunityCalendar calendar, Clock clock, JsonMapper json, TeamAccess access, Indicators indicators) {
         this.measurements = measurements;
         this.corrections = corrections;
         this.late = late;
@@ -63,20 +66,17 @@ public class RecordMeasurement extends IndicatorStart<Measurement> {
         this.calendar = calendar;
         this.clock = clock;
         this.json = json;
+        this.access = access;
+        this.indicators = indicators;
     }
 
     @Override
-    public String formId() {
-        return "record-measurement";
+    public Permission permission(Indicator indicator) {
+        return access.permission(indicator.initiative());
     }
 
     @Override
-    public FormPrefill prefill(@Nullable UUID indicator) {
-        return known(indicators.recorded(indicator));
-    }
-
-    /** What the form begins with. */
-    public FormPrefill known(Indicator it) {
+    public FormPrefill prefill(Indicator it) {
         ObjectNode data =
                 json.createObjectNode().put("day", calendar.today().toString()).put("source", it.source());
         List<FormOption> offered = corrections.offered(it);
@@ -87,22 +87,21 @@ public class RecordMeasurement extends IndicatorStart<Measurement> {
     }
 
     @Override
-    @Transactional
-    public Measurement submitted(UUID id, ObjectNode sent) {
-        TaskForms.Handed handed = handed(id);
-        Indicator indicator = indicators.locked(id);
-        var filled = forms.accept(
-                handed,
-                sent,
-                indicator.initiative(),
+    public Measurement execute(Indicator indicator, FormInput input) {
+        RecordMeasurementForm form = input.validate(
                 RecordMeasurementForm.class,
                 answers -> wrong(
                         indicator,
                         answers.day("day").orElse(null),
                         answers.text(MeasurementCorrections.FIELD).orElse(null)));
-        Measurement made = keep(indicator, filled.form(), filled.evidence());
-        late.overtaken(id);
+        Measurement made = keep(indicator, form, input.evidence());
+        late.overtaken(indicator.id());
         return made;
+    }
+
+    @Override
+    public String location(Measurement made) {
+        return "/api/indicators/" + made.indicator() + "/measurements";
     }
 
     /** Does the task that asked for it. */

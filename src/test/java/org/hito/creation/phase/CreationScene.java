@@ -27,6 +27,7 @@ import org.hito.initiative.InitiativeBodies;
 import org.hito.initiative.Initiatives;
 import org.hito.testing.Community;
 import org.hito.workflow.task.CompleteTask;
+import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.TaskForms;
@@ -50,7 +51,7 @@ public class CreationScene {
     private final Bodies bodies;
     private final RoundList rounds;
     private final CastBallot castBallot;
-    private final RegisterInitiativeStart start;
+    private final FormCommands commands;
     private final Initiatives initiatives;
     private final UploadDocument upload;
     private final MyTasks tasks;
@@ -65,7 +66,7 @@ public class CreationScene {
             Bodies bodies,
             RoundList rounds,
             CastBallot castBallot,
-            RegisterInitiativeStart start,
+            FormCommands commands,
             Initiatives initiatives,
             UploadDocument upload,
             MyTasks tasks,
@@ -77,7 +78,7 @@ public class CreationScene {
         this.bodies = bodies;
         this.rounds = rounds;
         this.castBallot = castBallot;
-        this.start = start;
+        this.commands = commands;
         this.initiatives = initiatives;
         this.upload = upload;
         this.tasks = tasks;
@@ -93,10 +94,10 @@ public class CreationScene {
         person("professional", "PROFESSIONAL");
         person("secretary", "SECRETARY");
         UUID initiative = as(director, () -> {
-            TaskForms.Handed handed = inTransaction(start::handed);
+            TaskForms.Handed handed = inTransaction(() -> commands.form(RegisterInitiativeStart.class, null));
             ObjectNode data = new SchemaClient("").answer(handed.schema(), handed.initial());
             data.put("name", "Iniciativa " + UUID.randomUUID());
-            return start.submitted(data, false).id();
+            return commands.submit(RegisterInitiativeStart.class, (UUID) null, data).id();
         });
         as(director, () -> inTransaction(() -> decidedBy(council, initiative)));
         return new Stage(director, initiative, new SchemaClient(upload(director, initiative)));

@@ -14,6 +14,9 @@ import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.runtime.Job;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
+import org.hito.command.Commands;
+import org.hito.command.SentAct;
+import org.hito.command.Target;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.Outcome;
@@ -55,16 +58,7 @@ class InitiativeLifeTest {
     CreationScene scene;
 
     @Autowired
-    HoldInitiative hold;
-
-    @Autowired
-    ResumeInitiative resume;
-
-    @Autowired
-    WithdrawInitiative withdraw;
-
-    @Autowired
-    ReplanMilestone replan;
+    Commands commands;
 
     @Autowired
     FrozenDossiers frozen;
@@ -121,11 +115,11 @@ class InitiativeLifeTest {
         assertThat(scene.trail(stage)).contains("initiative.launched", "initiative.operating");
         assertThat(frozen.of(stage.initiative())).hasSize(4).allMatch(seal::intact);
 
-        act(stage, () -> hold.execute(stage.initiative(), "Cambia la administración", null));
+        act(stage, () -> commands.run(HoldInitiative.class, Target.of(stage.initiative()), SentAct.of("Cambia la administración", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.ON_HOLD);
-        act(stage, () -> resume.execute(stage.initiative(), "Sigue la nueva administración"));
+        act(stage, () -> commands.run(ResumeInitiative.class, Target.of(stage.initiative()), SentAct.of("Sigue la nueva administración", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.OPERATING);
-        act(stage, () -> withdraw.execute(stage.initiative(), "Las empresas siguen por su cuenta"));
+        act(stage, () -> commands.run(WithdrawInitiative.class, Target.of(stage.initiative()), SentAct.of("Las empresas siguen por su cuenta", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.CLOSED);
     }
 
@@ -235,12 +229,12 @@ class InitiativeLifeTest {
     @Test
     void on_hold_nothing_can_be_worked_until_the_director_resumes() {
         Stage stage = scene.registered();
-        act(stage, () -> hold.execute(stage.initiative(), "Se espera la decisión de un socio", null));
+        act(stage, () -> commands.run(HoldInitiative.class, Target.of(stage.initiative()), SentAct.of("Se espera la decisión de un socio", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.ON_HOLD);
         assertThatThrownBy(() -> scene.work(stage)).isInstanceOf(RuntimeException.class);
-        assertThatThrownBy(() -> act(stage, () -> hold.execute(stage.initiative(), "Otra vez", null)))
+        assertThatThrownBy(() -> act(stage, () -> commands.run(HoldInitiative.class, Target.of(stage.initiative()), SentAct.of("Otra vez", null))))
                 .isInstanceOf(StateMoved.class);
-        act(stage, () -> resume.execute(stage.initiative(), "El socio decidió"));
+        act(stage, () -> commands.run(ResumeInitiative.class, Target.of(stage.initiative()), SentAct.of("El socio decidió", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.IN_CREATION);
         assertThat(scene.work(stage)).isEqualTo("formulate-hypothesis");
         assertThat(scene.trail(stage)).contains("initiative.held", "initiative.resumed");
@@ -253,7 +247,7 @@ class InitiativeLifeTest {
         Round before = scene.openRound(stage);
         Instant now = clock.instant();
         LocalDate until = LocalDate.ofInstant(now.plus(Duration.ofDays(30)), ZoneOffset.UTC);
-        act(stage, () -> hold.execute(stage.initiative(), "Vacaciones colectivas", until));
+        act(stage, () -> commands.run(HoldInitiative.class, Target.of(stage.initiative()), SentAct.of("Vacaciones colectivas", until.toString())));
         fitsItsHistory(stage);
 
         clock.moveTo(now.plus(Duration.ofDays(31)));
@@ -279,7 +273,7 @@ class InitiativeLifeTest {
         Stage stage = scene.registered();
         scene.workUntilNothingWaits(stage);
         Round round = scene.openRound(stage);
-        act(stage, () -> withdraw.execute(stage.initiative(), "Los socios se retiraron"));
+        act(stage, () -> commands.run(WithdrawInitiative.class, Target.of(stage.initiative()), SentAct.of("Los socios se retiraron", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.CLOSED);
         assertThat(jdbc.sql("SELECT status FROM council_round WHERE id = ?")
                         .param(round.id())
@@ -302,8 +296,8 @@ class InitiativeLifeTest {
     @Test
     void an_initiative_on_hold_can_be_withdrawn() {
         Stage stage = scene.registered();
-        act(stage, () -> hold.execute(stage.initiative(), "Se espera a un socio", null));
-        act(stage, () -> withdraw.execute(stage.initiative(), "El socio no llegó"));
+        act(stage, () -> commands.run(HoldInitiative.class, Target.of(stage.initiative()), SentAct.of("Se espera a un socio", null)));
+        act(stage, () -> commands.run(WithdrawInitiative.class, Target.of(stage.initiative()), SentAct.of("El socio no llegó", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.CLOSED);
         assertThat(openTasks(stage)).isZero();
     }
@@ -325,10 +319,7 @@ class InitiativeLifeTest {
         LocalDate later = LocalDate.now(ZoneOffset.UTC).plusMonths(4);
         act(
                 stage,
-                () -> replan.execute(
-                        stage.initiative(),
-                        new ReplanMilestone.NewDate(Phase.MOBILISATION, later, true),
-                        "Faltan reuniones"));
+                () -> commands.run(ReplanMilestone.class, Target.of(stage.initiative()), new SentPlan(Phase.MOBILISATION.name(), later.toString(), "Faltan reuniones", true, null)));
         assertThat(scene.initiative(stage).milestone(Phase.MOBILISATION).planned())
                 .isEqualTo(later);
         assertThat(reminder(stage).getDuedate().toInstant())

@@ -9,8 +9,10 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import org.hito.command.Commands;
+import org.hito.command.SentAct;
+import org.hito.command.Target;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.creation.phase.ReplanMilestone.NewDate;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.platform.MovableClock;
@@ -35,16 +37,10 @@ class MilestoneDatesTest {
     CreationScene scene;
 
     @Autowired
-    ReplanMilestone replan;
-
-    @Autowired
     NotifyDelay notifyDelay;
 
     @Autowired
-    HoldInitiative hold;
-
-    @Autowired
-    ResumeInitiative resume;
+    Commands commands;
 
     @Autowired
     Notices notices;
@@ -169,7 +165,7 @@ class MilestoneDatesTest {
         Stage stage = planned();
         clock.moveTo(M1.minusDays(10).atStartOfDay(java.time.ZoneOffset.UTC).toInstant());
         scene.as(stage.director(), () -> {
-            hold.execute(stage.initiative(), "Se espera a un socio", null);
+            commands.run(HoldInitiative.class, Target.of(stage.initiative()), SentAct.of("Se espera a un socio", null));
             return stage;
         });
         clock.advance(Duration.ofDays(30));
@@ -179,7 +175,7 @@ class MilestoneDatesTest {
         assertThat(page(stage)).doesNotContain("Con retraso");
 
         scene.as(stage.director(), () -> {
-            resume.execute(stage.initiative(), "El socio decidió");
+            commands.run(ResumeInitiative.class, Target.of(stage.initiative()), SentAct.of("El socio decidió", null));
             return stage;
         });
         assertThat(scene.initiative(stage).late(M1.plusDays(20))).isFalse();
@@ -210,7 +206,7 @@ class MilestoneDatesTest {
 
     private void move(Stage stage, Phase phase, LocalDate day) {
         scene.as(stage.director(), () -> {
-            replan.execute(stage.initiative(), new NewDate(phase, day, false), "Otro plan");
+            commands.run(ReplanMilestone.class, Target.of(stage.initiative()), new SentPlan(phase.name(), day.toString(), "Otro plan", false, null));
             return stage;
         });
     }

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.RuntimeService;
+import org.hito.command.Commands;
+import org.hito.command.SentAct;
+import org.hito.command.Target;
 import org.hito.council.rule.Vote;
 import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.creation.phase.CreationScene.Stage;
@@ -34,7 +37,7 @@ class ReopeningTest {
     FrozenDossiers frozen;
 
     @Autowired
-    WithdrawInitiative withdraw;
+    Commands commands;
 
     @Autowired
     RuntimeService runtime;
@@ -105,7 +108,7 @@ class ReopeningTest {
         Stage stage = lapsed();
 
         scene.as(stage.director(), () -> {
-            withdraw.execute(stage.initiative(), "Las empresas siguen por su cuenta");
+            commands.run(WithdrawInitiative.class, Target.of(stage.initiative()), SentAct.of("Las empresas siguen por su cuenta", null));
             return stage;
         });
 

@@ -22,6 +22,7 @@ import org.hito.identity.Tokens;
 import org.hito.initiative.Phase;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.workflow.task.FormCommands;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -57,7 +58,7 @@ class CreationWebTest {
     JsonMapper json;
 
     @Autowired
-    org.hito.creation.registration.RegisterInitiativeStart start;
+    FormCommands commands;
 
     @Test
     void a_director_registers_by_api_and_reads_it_back() throws Exception {
@@ -315,7 +316,7 @@ class CreationWebTest {
         return scene.as(
                 director,
                 () -> scene.inTransaction(() -> {
-                    var handed = start.handed();
+                    var handed = commands.form(RegisterInitiativeStart.class, null);
                     return new SchemaClient("")
                             .answer(handed.schema(), handed.initial())
                             .put("name", name);

@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.round.CouncilScene.Before;
 import org.hito.operation.continuity.Backing.Kind;
@@ -30,6 +32,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /** What backs an initiative waits for its director nine months before it ends, and for nobody else. */
 @HitoTest
 class PrepareEndsTest {
+
+    @Autowired
+    Commands commands;
 
     @Autowired
     PrepareEnds ends;
@@ -66,7 +71,7 @@ class PrepareEndsTest {
         Before council = scene.council(3);
         LocalDate last = calendar.today().plusMonths(10);
         Backing plan = scene.as(
-                council.director(), () -> ends.add(council.initiative(), Kind.PLAN, "Plan de desarrollo", last));
+                council.director(), () -> add(council, "Plan de desarrollo", last));
         assertThat(waiting(council.director(), plan)).isEmpty();
 
         clock.advance(Duration.ofDays(40));
@@ -78,7 +83,7 @@ class PrepareEndsTest {
         assertThat(waiting(council.chair(), plan)).isEmpty();
         scene.run(
                 council.director(),
-                () -> ends.prepare(council.initiative(), plan.id(), "Hablar con quien redacta el siguiente"));
+                () -> commands.run(PrepareBackingEnd.class, Target.of(council.initiative()).with("backing", plan.id()), new SentPreparation("Hablar con quien redacta el siguiente", null)));
         assertThat(waiting(council.director(), plan)).isEmpty();
         assertThat(scene.as(council.chair(), () -> ends.lines(council.initiative())))
                 .filteredOn(it -> it.backing().id().equals(plan.id()))
@@ -91,9 +96,7 @@ class PrepareEndsTest {
         Before council = scene.council(3);
         Backing plan = scene.as(
                 council.director(),
-                () -> ends.add(
-                        council.initiative(),
-                        Kind.PLAN,
+                () -> add(council,
                         "Plan de turismo",
                         calendar.today().plusMonths(2)));
         String task = waiting(council.director(), plan).get(0).id();
@@ -190,5 +193,9 @@ class PrepareEndsTest {
                 .filter(it -> it.definition().equals("prepare-coming-end")
                         && backing.name().equals(it.subject()))
                 .toList();
+    }
+
+    private Backing add(Before council, String plan, LocalDate last) {
+        return commands.run(AddBacking.class, Target.of(council.initiative()), new SentBacking(Kind.PLAN.name(), plan, last.toString(), null));
     }
 }

@@ -8,6 +8,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.hito.command.Commands;
+import org.hito.command.SentAct;
+import org.hito.command.Target;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.FirmPost;
 import org.hito.council.body.Seat;
@@ -54,19 +57,13 @@ class FoundingTest {
     FoundedSoFar soFar;
 
     @Autowired
-    TakeUpFounding takeUp;
-
-    @Autowired
     EarlierDesigns earlier;
 
     @Autowired
     PassDirection direction;
 
     @Autowired
-    HoldInitiative hold;
-
-    @Autowired
-    ResumeInitiative resume;
+    Commands commands;
 
     @Autowired
     AdvisersDraft draft;
@@ -118,18 +115,18 @@ class FoundingTest {
         assertThat(scene.waiting(stage)).containsExactly("record-launch");
 
         scene.as(stage.director(), () -> {
-            takeUp.execute(stage.initiative(), Founded.ADVISERS);
+            commands.run(TakeUpFounding.class, Target.of(stage.initiative()).with("thing", Founded.ADVISERS));
             return stage;
         });
         assertThat(scene.waiting(stage)).contains("name-advisers");
         assertThatThrownBy(() -> scene.as(stage.director(), () -> {
-                    takeUp.execute(stage.initiative(), Founded.ADVISERS);
+                    commands.run(TakeUpFounding.class, Target.of(stage.initiative()).with("thing", Founded.ADVISERS));
                     return stage;
                 }))
                 .isInstanceOf(StateMoved.class);
 
         scene.as(stage.director(), () -> {
-            hold.execute(stage.initiative(), "Falta quien pague", null);
+            commands.run(HoldInitiative.class, Target.of(stage.initiative()), SentAct.of("Falta quien pague", null));
             return stage;
         });
         UUID successor = scene.person("successor-" + UUID.randomUUID(), "DIRECTOR");
@@ -143,7 +140,7 @@ class FoundingTest {
         assertThat(soFar.missing(stage.initiative())).contains("founding.missing.DIRECTION");
         assertThat(scene.waiting(next)).as("what opened meanwhile rests too").isEmpty();
         scene.as(successor, () -> {
-            resume.execute(stage.initiative(), "Ya hay quien pague");
+            commands.run(ResumeInitiative.class, Target.of(stage.initiative()), SentAct.of("Ya hay quien pague", null));
             return successor;
         });
         assertThat(scene.waiting(next)).contains("appoint-director", "name-advisers");

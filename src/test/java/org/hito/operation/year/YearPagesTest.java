@@ -6,6 +6,9 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
+import org.hito.command.Commands;
+import org.hito.command.SentAct;
+import org.hito.command.Target;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.creation.phase.WithdrawInitiative;
@@ -37,7 +40,7 @@ class YearPagesTest {
     BeginYear begin;
 
     @Autowired
-    WithdrawInitiative withdraw;
+    Commands commands;
 
     @Autowired
     Years years;
@@ -57,7 +60,7 @@ class YearPagesTest {
         assertThat(page(stage, own)).contains("UserTask_PlanYear");
 
         scene.as(stage.director(), () -> {
-            withdraw.execute(stage.initiative(), "Nadie la sostiene");
+            commands.run(WithdrawInitiative.class, Target.of(stage.initiative()), SentAct.of("Nadie la sostiene", null));
             return year;
         });
 

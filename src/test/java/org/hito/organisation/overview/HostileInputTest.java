@@ -17,6 +17,7 @@ import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.TaskForms;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -101,7 +102,7 @@ class HostileInputTest {
     CreationScene scene;
 
     @Autowired
-    ProposeProjectStart proposals;
+    FormCommands commands;
 
     @Autowired
     JdbcClient jdbc;
@@ -236,9 +237,9 @@ class HostileInputTest {
 
     private UUID project() {
         return scene.as(stage.director(), () -> {
-            TaskForms.Handed handed = proposals.handed(stage.initiative());
-            return proposals
-                    .submitted(stage.initiative(), new SchemaClient("").answer(handed.schema(), handed.initial()))
+            TaskForms.Handed handed = commands.form(ProposeProjectStart.class, stage.initiative());
+            return commands
+                    .submit(ProposeProjectStart.class, stage.initiative(), new SchemaClient("").answer(handed.schema(), handed.initial()))
                     .id();
         });
     }

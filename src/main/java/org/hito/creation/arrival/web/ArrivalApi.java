@@ -1,31 +1,21 @@
 package org.hito.creation.arrival.web;
 
-import java.net.URI;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.ApiView;
 import org.hito.creation.arrival.Arrival;
 import org.hito.creation.arrival.ArrivalRegister;
-import org.hito.creation.arrival.AskToConfirm;
-import org.hito.creation.arrival.BringInInitiativeStart;
-import org.hito.creation.arrival.CorrectArrival;
 import org.hito.creation.arrival.NotBroughtIn;
 import org.hito.creation.arrival.PassedMilestone;
-import org.hito.creation.arrival.RecordMinutes;
-import org.hito.creation.phase.web.InitiativeJson;
-import org.hito.creation.phase.web.InitiativeViews;
-import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Phase;
 import org.hito.platform.Ids;
-import org.hito.command.SentForm;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -68,37 +58,12 @@ class ArrivalApi {
         }
     }
 
-    private final BringInInitiativeStart start;
-    private final InitiativeViews views;
     private final InitiativeAccess access;
     private final ArrivalRegister arrivals;
-    private final AskToConfirm ask;
-    private final RecordMinutes minutes;
-    private final CorrectArrival correction;
 
-    ArrivalApi(
-            BringInInitiativeStart start,
-            InitiativeViews views,
-            InitiativeAccess access,
-            ArrivalRegister arrivals,
-            AskToConfirm ask,
-            RecordMinutes minutes,
-            CorrectArrival correction) {
-        this.start = start;
-        this.views = views;
+    ArrivalApi(InitiativeAccess access, ArrivalRegister arrivals) {
         this.access = access;
         this.arrivals = arrivals;
-        this.ask = ask;
-        this.minutes = minutes;
-        this.correction = correction;
-    }
-
-    /** Brings in an initiative where it stands, by the form {@code bring-in-initiative}. */
-    @PostMapping("/brought-in")
-    ResponseEntity<InitiativeJson> bringIn(@RequestBody SentForm sent) {
-        Initiative initiative = start.submitted(sent);
-        return ResponseEntity.created(URI.create("/api/initiatives/" + initiative.id()))
-                .body(views.of(initiative));
     }
 
     /** What is on record of its life before; 404 where it began here. */
@@ -109,22 +74,21 @@ class ArrivalApi {
                 .orElseThrow(NotBroughtIn::new);
     }
 
-    /** Adds minutes and their files to a milestone decided before, by the form {@code record-minutes}. */
-    @PostMapping("/{id}/arrival/minutes")
-    PassedJson minutes(@PathVariable String id, @RequestBody SentForm sent) {
-        return PassedJson.of(minutes.submitted(Ids.ofInitiative(id), sent));
+    @Component
+    static class ArrivalView implements ApiView<Arrival, ArrivalJson> {
+
+    @Override
+    public ArrivalJson view(Arrival arrival) {
+        return ArrivalJson.of(arrival);
+    }
     }
 
-    /** Corrects where it stood and what lay behind it, by the form {@code correct-arrival}, until the council has confirmed it. */
-    @PostMapping("/{id}/arrival/correction")
-    ArrivalJson correct(@PathVariable String id, @RequestBody SentForm sent) {
-        return ArrivalJson.of(correction.submitted(Ids.ofInitiative(id), sent));
-    }
+    @Component
+    static class MilestoneView implements ApiView<PassedMilestone, PassedJson> {
 
-    /** Asks the council again to confirm what was brought in. */
-    @PostMapping("/{id}/arrival/ask")
-    ArrivalJson ask(@PathVariable String id) {
-        ask.again(Ids.ofInitiative(id));
-        return arrival(id);
+    @Override
+    public PassedJson view(PassedMilestone milestone) {
+        return PassedJson.of(milestone);
+    }
     }
 }

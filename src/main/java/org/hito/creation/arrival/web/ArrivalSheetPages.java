@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
+import org.hito.command.NotACommand;
 import org.hito.creation.arrival.ArrivalTemplate;
 import org.hito.creation.arrival.BringInInitiativeStart;
 import org.hito.creation.arrival.ReadArrivalSheets;
@@ -14,6 +15,8 @@ import org.hito.document.UploadDocument;
 import org.hito.document.WrongFileType;
 import org.hito.platform.BadInput;
 import org.hito.platform.TooLarge;
+import org.hito.platform.past.TodayOnly;
+import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.StartDrafts;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
@@ -33,24 +36,25 @@ class ArrivalSheetPages {
 
     private final ReadArrivalSheets sheets;
     private final ArrivalTemplate template;
-    private final BringInInitiativeStart start;
     private final StartDrafts drafts;
+    private final FormCommands forms;
 
-    ArrivalSheetPages(
-            ReadArrivalSheets sheets, ArrivalTemplate template, BringInInitiativeStart start, StartDrafts drafts) {
+    ArrivalSheetPages(ReadArrivalSheets sheets, ArrivalTemplate template, StartDrafts drafts, FormCommands forms) {
         this.sheets = sheets;
         this.template = template;
-        this.start = start;
         this.drafts = drafts;
+        this.forms = forms;
     }
 
     @GetMapping("/initiatives/brought-in/file")
+    @TodayOnly
     String blank() {
-        start.handed();
+        forms.form(BringInInitiativeStart.class, null);
         return "creation/arrival-file";
     }
 
     @PostMapping("/initiatives/brought-in/file")
+    @NotACommand(NotACommand.Reason.UPLOAD)
     String read(
             @RequestParam List<MultipartFile> file,
             Model model,
@@ -65,7 +69,7 @@ class ArrivalSheetPages {
             return "creation/arrival-file";
         }
         if (read.faults().isEmpty()) {
-            drafts.keep(start.handed(), read.data());
+            drafts.keep(forms.form(BringInInitiativeStart.class, null), read.data());
             flash.addFlashAttribute("unused", read.unused());
             flash.addFlashAttribute("notice", "creation.arrival.file.shown");
             return "redirect:/initiatives/brought-in";
@@ -77,6 +81,7 @@ class ArrivalSheetPages {
 
     /** What the files say, as answers to the form {@code bring-in-initiative}, and what is wrong with them; changes nothing. */
     @PostMapping("/api/initiatives/brought-in/file")
+    @NotACommand(NotACommand.Reason.UPLOAD)
     @ResponseBody
     ReadSheets preview(@RequestParam List<MultipartFile> file) {
         return sheets.read(brought(file));
@@ -85,7 +90,7 @@ class ArrivalSheetPages {
     /** The workbook to fill in, with an example. */
     @GetMapping({"/initiatives/brought-in/template.xlsx", "/api/initiatives/brought-in/template.xlsx"})
     void template(HttpServletResponse response) throws IOException {
-        start.handed();
+        forms.form(BringInInitiativeStart.class, null);
         response.setContentType(WORKBOOK);
         response.setHeader("Content-Disposition", "attachment; filename=\"hito.xlsx\"");
         template.write(response.getOutputStream());

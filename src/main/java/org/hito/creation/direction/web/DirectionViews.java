@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
-import org.hito.creation.direction.Naming;
+import org.hito.command.ApiView;
+import org.hito.command.Commands;
+import org.hito.creation.direction.DirectedInitiative;
 import org.hito.creation.direction.web.DirectionJson.NamedJson;
 import org.hito.creation.direction.web.DirectionJson.PersonJson;
 import org.hito.identity.People;
@@ -18,19 +19,21 @@ import org.springframework.stereotype.Component;
 
 /** Tells who directs an initiative, and who did. */
 @Component
-class DirectionViews {
+class DirectionViews implements ApiView<DirectedInitiative, DirectionJson> {
 
-    private final Naming naming;
     private final Directions directions;
     private final People people;
+    private final Commands commands;
 
-    DirectionViews(Naming naming, Directions directions, People people) {
-        this.naming = naming;
+    DirectionViews(Directions directions, People people, Commands commands) {
         this.directions = directions;
         this.people = people;
+        this.commands = commands;
     }
 
-    DirectionJson of(Initiative initiative) {
+    @Override
+    public DirectionJson view(DirectedInitiative subject) {
+        Initiative initiative = subject.initiative();
         List<Direction> named = directions.of(initiative.id());
         Set<UUID> ids = new HashSet<>(initiative.directors());
         named.forEach(it -> ids.addAll(List.of(it.person(), it.insteadOf())));
@@ -51,11 +54,7 @@ class DirectionViews {
                                 it.until(),
                                 it.ended()))
                         .toList(),
-                Stream.of(
-                                naming.permission(initiative).isGranted() ? "name" : "",
-                                naming.permissionToEnd(initiative).isGranted() ? "end-stand-in" : "")
-                        .filter(it -> !it.isEmpty())
-                        .toList());
+                commands.may(subject));
     }
 
     private static PersonJson person(Map<UUID, PersonView> names, UUID id) {

@@ -2,10 +2,11 @@ package org.hito.creation.dossier.web;
 
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.NotACommand;
+import org.hito.command.SentForm;
 import org.hito.creation.dossier.Corrections;
 import org.hito.platform.Ids;
 import org.hito.workflow.task.FormSubmission;
-import org.hito.command.SentForm;
 import org.hito.workflow.task.TaskForms;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -39,6 +40,7 @@ class CorrectionApi {
 
     /** All answers as they should stand, and the reason. */
     @PostMapping
+    @NotACommand(NotACommand.Reason.TASK)
     Map<String, Boolean> correct(@PathVariable String id, @PathVariable String form, @RequestBody SentForm sent) {
         UUID initiative = Ids.ofInitiative(id);
         // Whoever may not correct it does not learn that something else was wrong.

@@ -1,9 +1,11 @@
 package org.hito.creation.dossier.web;
 
 import java.util.UUID;
+import org.hito.command.NotACommand;
 import org.hito.creation.dossier.Corrections;
 import org.hito.platform.Ids;
 import org.hito.platform.StateMoved;
+import org.hito.platform.past.TodayOnly;
 import org.hito.workflow.task.StartFormPage;
 import org.hito.workflow.task.StartFormPage.Around;
 import org.hito.workflow.task.TaskForms;
@@ -37,6 +39,7 @@ class CorrectionPages {
     }
 
     @GetMapping
+    @TodayOnly
     String form(@PathVariable String id, @PathVariable String form, Model model) {
         UUID initiative = Ids.ofInitiative(id);
         TaskForms.Handed handed = corrections.handed(initiative, form);
@@ -44,6 +47,7 @@ class CorrectionPages {
     }
 
     @PostMapping
+    @NotACommand(NotACommand.Reason.TASK)
     String correct(
             @PathVariable String id,
             @PathVariable String form,
@@ -67,6 +71,7 @@ class CorrectionPages {
 
     /** The fields again, after an answer on which others depend. */
     @PostMapping("/fields")
+    @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     String fields(
             @PathVariable String id,
             @PathVariable String form,
@@ -79,6 +84,7 @@ class CorrectionPages {
 
     /** The draft that the page keeps by itself. */
     @PostMapping("/draft")
+    @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     ResponseEntity<Void> draft(
             @PathVariable String id, @PathVariable String form, @RequestParam MultiValueMap<String, String> params) {
         page.keep(corrections.handed(Ids.ofInitiative(id), form), params);

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.hito.command.ApiView;
 import org.hito.creation.phase.web.InitiativeJson.MemberJson;
 import org.hito.creation.phase.web.InitiativeJson.MilestoneJson;
 import org.hito.identity.People;
@@ -26,7 +27,7 @@ import org.springframework.stereotype.Component;
 
 /** Shows an initiative as far as the acting person sees it. */
 @Component
-public class InitiativeViews {
+public class InitiativeViews implements ApiView<Initiative, InitiativeJson> {
 
     private final Initiatives initiatives;
     private final InitiativeAccess access;
@@ -54,7 +55,7 @@ public class InitiativeViews {
     }
 
     public InitiativeJson of(UUID id) {
-        return of(past.there("initiative", "id", id, () -> seen(id)));
+        return view(past.there("initiative", "id", id, () -> seen(id)));
     }
 
     private Initiative seen(UUID id) {
@@ -76,7 +77,8 @@ public class InitiativeViews {
                 .toList();
     }
 
-    public InitiativeJson of(Initiative initiative) {
+    @Override
+    public InitiativeJson view(Initiative initiative) {
         return of(initiative, plan.of(List.of(initiative.id())).getOrDefault(initiative.id(), List.of()));
     }
 

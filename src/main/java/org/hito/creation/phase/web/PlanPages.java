@@ -6,6 +6,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.command.Commands;
+import org.hito.command.NotACommand;
+import org.hito.command.Target;
+import org.hito.creation.phase.ReplanMilestone;
+import org.hito.creation.phase.SentPlan;
 import org.hito.form.FormInvalid;
 import org.hito.initiative.ExpectedDay;
 import org.hito.initiative.Initiative;
@@ -14,11 +19,11 @@ import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Phase;
 import org.hito.initiative.PlanInSight;
-import org.hito.initiative.TeamRole;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.InvalidData;
 import org.hito.platform.WorkingDays;
+import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
@@ -36,33 +41,29 @@ class PlanPages {
     private static final int THREE_WEEKS = 15;
     private static final SentPlan NOTHING = new SentPlan(null, null, null, true, null);
 
-    private final InitiativeActs acts;
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
     private final PlanInSight plan;
     private final ExpectedDay expected;
     private final CommunityCalendar calendar;
     private final WorkingDays days;
+    private final Commands commands;
+    private final ReplanMilestone replan;
 
-    PlanPages(
-            InitiativeActs acts,
-            InitiativeAccess access,
-            InitiativeFrames frames,
-            PlanInSight plan,
-            ExpectedDay expected,
-            CommunityCalendar calendar,
-            WorkingDays days) {
-        this.acts = acts;
+    PlanPages(InitiativeAccess access, InitiativeFrames frames, PlanInSight plan, ExpectedDay expected, CommunityCalendar calendar, WorkingDays days, Commands commands, ReplanMilestone replan) {
         this.access = access;
         this.frames = frames;
         this.plan = plan;
         this.expected = expected;
         this.calendar = calendar;
         this.days = days;
+        this.commands = commands;
+        this.replan = replan;
     }
 
     /** @param longer shows at once what moves if the running phase takes three weeks more */
     @GetMapping("/initiatives/{id}/plan")
+    @TodayOnly
     String form(@PathVariable String id, @RequestParam(defaultValue = "false") boolean longer, Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
         Phase phase = initiative.phase();
@@ -96,7 +97,7 @@ class PlanPages {
             RedirectAttributes flash) {
         SentPlan sent = new SentPlan(phase, planned, grounds, following, null);
         try {
-            acts.plan(Ids.ofInitiative(id), sent);
+            commands.run(ReplanMilestone.class, Target.of(Ids.ofInitiative(id)), sent);
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             return refused(id, sent, invalid, model);
@@ -108,6 +109,7 @@ class PlanPages {
 
     /** The same page with what would move; by script that part of it alone is taken over, so it is an answer, not a refusal. */
     @PostMapping("/initiatives/{id}/plan/preview")
+    @NotACommand(NotACommand.Reason.READ_ONLY)
     String preview(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String phase,
@@ -121,7 +123,7 @@ class PlanPages {
     private String preview(String id, SentPlan sent, Model model) {
         model.addAttribute("previewing", true);
         try {
-            model.addAttribute("moves", acts.preview(Ids.ofInitiative(id), sent).moves());
+            model.addAttribute("moves", PlanPreview.of(replan.preview(Ids.ofInitiative(id), sent)).moves());
         } catch (FormInvalid invalid) {
             return refused(id, sent, invalid, model);
         }
@@ -135,7 +137,7 @@ class PlanPages {
 
     private String show(UUID id, SentPlan sent, Model model) {
         Initiative initiative = access.visible(id);
-        access.as(id, TeamRole.DIRECTOR);
+        replan.permission(initiative).require();
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute(
                 "dates",

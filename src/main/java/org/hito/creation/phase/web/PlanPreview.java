@@ -13,7 +13,7 @@ public record PlanPreview(List<PlannedMove> moves) {
      */
     public record PlannedMove(String what, LocalDate from, LocalDate to, int workingDays) {}
 
-    static PlanPreview of(List<MilestonePlan.Move> moves) {
+    public static PlanPreview of(List<MilestonePlan.Move> moves) {
         return new PlanPreview(moves.stream()
                 .map(it -> new PlannedMove(it.phase().milestone(), it.from(), it.to(), it.workingDays()))
                 .toList());

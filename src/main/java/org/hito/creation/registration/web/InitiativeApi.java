@@ -1,13 +1,11 @@
 package org.hito.creation.registration.web;
 
-import java.net.URI;
-import org.hito.creation.phase.web.InitiativeActs;
+import org.hito.command.NotACommand;
+import org.hito.creation.phase.ReplanMilestone;
+import org.hito.creation.phase.SentPlan;
 import org.hito.creation.phase.web.InitiativeJson;
 import org.hito.creation.phase.web.InitiativeViews;
 import org.hito.creation.phase.web.PlanPreview;
-import org.hito.creation.phase.web.SentPlan;
-import org.hito.creation.registration.RegisterInitiativeStart;
-import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeList;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Phase;
@@ -15,10 +13,7 @@ import org.hito.platform.Constants;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.command.SentAct;
-import org.hito.command.SentForm;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -32,23 +27,14 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/initiatives")
 class InitiativeApi {
 
-    private final RegisterInitiativeStart start;
     private final InitiativeList list;
     private final InitiativeViews views;
-    private final InitiativeActs acts;
+    private final ReplanMilestone replan;
 
-    InitiativeApi(RegisterInitiativeStart start, InitiativeList list, InitiativeViews views, InitiativeActs acts) {
-        this.start = start;
+    InitiativeApi(InitiativeList list, InitiativeViews views, ReplanMilestone replan) {
         this.list = list;
         this.views = views;
-        this.acts = acts;
-    }
-
-    @PostMapping
-    ResponseEntity<InitiativeJson> register(@RequestBody SentForm sent) {
-        Initiative initiative = start.submitted(sent);
-        return ResponseEntity.created(URI.create("/api/initiatives/" + initiative.id()))
-                .body(views.of(initiative));
+        this.replan = replan;
     }
 
     @GetMapping
@@ -76,33 +62,10 @@ class InitiativeApi {
         return views.of(Ids.ofInitiative(id));
     }
 
-    @PostMapping("/{id}/hold")
-    InitiativeJson hold(@PathVariable String id, @RequestBody SentAct sent) {
-        acts.hold(Ids.ofInitiative(id), sent);
-        return views.of(Ids.ofInitiative(id));
-    }
-
-    @PostMapping("/{id}/resume")
-    InitiativeJson resume(@PathVariable String id, @RequestBody SentAct sent) {
-        acts.resume(Ids.ofInitiative(id), sent);
-        return views.of(Ids.ofInitiative(id));
-    }
-
-    @PostMapping("/{id}/withdraw")
-    InitiativeJson withdraw(@PathVariable String id, @RequestBody SentAct sent) {
-        acts.withdraw(Ids.ofInitiative(id), sent);
-        return views.of(Ids.ofInitiative(id));
-    }
-
-    @PostMapping("/{id}/plan")
-    InitiativeJson plan(@PathVariable String id, @RequestBody SentPlan sent) {
-        acts.plan(Ids.ofInitiative(id), sent);
-        return views.of(Ids.ofInitiative(id));
-    }
-
     /** What the same body would move if it were sent to {@code /plan}; changes nothing. */
     @PostMapping("/{id}/plan/preview")
+    @NotACommand(NotACommand.Reason.READ_ONLY)
     PlanPreview preview(@PathVariable String id, @RequestBody SentPlan sent) {
-        return acts.preview(Ids.ofInitiative(id), sent);
+        return PlanPreview.of(replan.preview(Ids.ofInitiative(id), sent));
     }
 }

@@ -3,10 +3,19 @@ package org.hito.operation.continuity.web;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Function;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.form.FormInvalid;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
+import org.hito.operation.continuity.AddBacking;
 import org.hito.operation.continuity.Backing;
+import org.hito.operation.continuity.PrepareBackingEnd;
 import org.hito.operation.continuity.PrepareEnds;
+import org.hito.operation.continuity.SentBacking;
+import org.hito.operation.continuity.SentPreparation;
 import org.hito.platform.Ids;
 import org.hito.platform.InvalidData;
 import org.jspecify.annotations.Nullable;
@@ -26,13 +35,15 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class ContinuityPages {
 
     private final PrepareEnds ends;
-    private final BackingActs acts;
     private final InitiativeFrames frames;
+    private final InitiativeAccess access;
+    private final Commands commands;
 
-    ContinuityPages(PrepareEnds ends, BackingActs acts, InitiativeFrames frames) {
+    ContinuityPages(PrepareEnds ends, InitiativeFrames frames, InitiativeAccess access, Commands commands) {
         this.ends = ends;
-        this.acts = acts;
         this.frames = frames;
+        this.access = access;
+        this.commands = commands;
     }
 
     @GetMapping
@@ -51,7 +62,7 @@ class ContinuityPages {
             RedirectAttributes flash) {
         SentBacking sent = new SentBacking(kind, name, day, null);
         model.addAttribute("sent", sent);
-        return done(id, "operation.backing.done.added", response, model, flash, it -> acts.add(it, sent));
+        return done(id, "operation.backing.done.added", response, model, flash, it -> commands.run(AddBacking.class, it, sent));
     }
 
     @PostMapping("/{backing}")
@@ -71,18 +82,14 @@ class ContinuityPages {
                 response,
                 model,
                 flash,
-                it -> acts.prepare(it, of, new SentPreparation(prepared, null)));
-    }
-
-    private interface Deed {
-        Backing on(UUID initiative);
+                it -> commands.run(PrepareBackingEnd.class, it.with("backing", of), new SentPreparation(prepared, null)));
     }
 
     private String done(
-            String id, String notice, HttpServletResponse response, Model model, RedirectAttributes flash, Deed deed) {
+            String id, String notice, HttpServletResponse response, Model model, RedirectAttributes flash, Function<Target, Backing> command) {
         UUID initiative = Ids.ofInitiative(id);
         try {
-            deed.on(initiative);
+            command.apply(Target.of(initiative));
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             model.addAttribute("errors", invalid.errors());
@@ -94,9 +101,10 @@ class ContinuityPages {
     }
 
     private String show(UUID initiative, Model model) {
-        model.addAttribute("initiative", frames.of(initiative));
+        Initiative shown = access.visible(initiative);
+        model.addAttribute("initiative", frames.of(shown));
         model.addAttribute("lines", ends.lines(initiative));
-        model.addAttribute("acts", ends.permission(initiative).isGranted());
+        model.addAttribute("acts", commands.permits(AddBacking.class, shown));
         model.addAttribute("kinds", Backing.Kind.values());
         if (!model.containsAttribute("errors")) {
             model.addAttribute("errors", List.<InvalidData.Error>of());

@@ -3,6 +3,7 @@ package org.hito.operation.founding.process;
 import java.util.Map;
 import org.hito.operation.founding.GroupsDraft;
 import org.hito.project.group.FormWorkingGroup;
+import org.hito.project.register.ProjectAccess;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
@@ -18,11 +19,13 @@ class ProposeGroupsHandler implements FormHandler<ProposeGroupsForm> {
     private final GroupsDraft draft;
     private final FormWorkingGroup groups;
     private final JsonMapper json;
+    private final ProjectAccess access;
 
-    ProposeGroupsHandler(GroupsDraft draft, FormWorkingGroup groups, JsonMapper json) {
+    ProposeGroupsHandler(GroupsDraft draft, FormWorkingGroup groups, JsonMapper json, ProjectAccess access) {
         this.draft = draft;
         this.groups = groups;
         this.json = json;
+        this.access = access;
     }
 
     @Override
@@ -39,7 +42,8 @@ class ProposeGroupsHandler implements FormHandler<ProposeGroupsForm> {
                 .put("purpose", it.purpose())
                 .putArray("members")
                 .add(it.member().toString()));
-        return new FormPrefill(data, groups.prefill(task.initiativeId()).options());
+        access.permissionToFormGroups(task.initiativeId()).require();
+        return new FormPrefill(data, groups.options());
     }
 
     @Override

@@ -5,33 +5,23 @@ import org.hito.council.body.Bodies;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
 import org.hito.operation.founding.ReadFoundings;
-import org.hito.operation.founding.TakeUpFounding;
 import org.hito.platform.Ids;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** What an initiative has of its design, and the way to the rest. */
 @Controller
 class FoundingPages {
 
     private final ReadFoundings read;
-    private final TakeUpFounding takeUp;
     private final InitiativeFrames frames;
     private final Initiatives initiatives;
     private final Bodies bodies;
 
-    FoundingPages(
-            ReadFoundings read,
-            TakeUpFounding takeUp,
-            InitiativeFrames frames,
-            Initiatives initiatives,
-            Bodies bodies) {
+    FoundingPages(ReadFoundings read, InitiativeFrames frames, Initiatives initiatives, Bodies bodies) {
         this.read = read;
-        this.takeUp = takeUp;
         this.frames = frames;
         this.initiatives = initiatives;
         this.bodies = bodies;
@@ -45,13 +35,5 @@ class FoundingPages {
         UUID council = initiatives.get(initiative).body();
         model.addAttribute("council", council == null ? "" : bodies.get(council).name());
         return "operation/founding";
-    }
-
-    @PostMapping("/initiatives/{id}/founding/{thing}")
-    String takeUp(@PathVariable String id, @PathVariable String thing, RedirectAttributes flash) {
-        takeUp.execute(Ids.ofInitiative(id), FoundingApi.thing(thing));
-        flash.addFlashAttribute("notice", "founding.taken-up");
-        flash.addFlashAttribute("noticeTone", "good");
-        return "redirect:/initiatives/" + id + "/founding";
     }
 }

@@ -1,25 +1,21 @@
 package org.hito.operation.outreach.web;
 
-import java.net.URI;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.ApiView;
 import org.hito.operation.outreach.Communication;
 import org.hito.operation.outreach.Communications;
 import org.hito.operation.outreach.Means;
 import org.hito.operation.outreach.PlannedCommunication;
 import org.hito.operation.outreach.PublicAudience;
-import org.hito.operation.outreach.RecordCommunication;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.command.SentForm;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -30,11 +26,9 @@ import org.springframework.web.bind.annotation.RestController;
 class CommunicationApi {
 
     private final Communications communications;
-    private final RecordCommunication record;
 
-    CommunicationApi(Communications communications, RecordCommunication record) {
+    CommunicationApi(Communications communications) {
         this.communications = communications;
-        this.record = record;
     }
 
     /** @param material ids of documents */
@@ -70,10 +64,12 @@ class CommunicationApi {
         return communications.planned(Ids.ofInitiative(id));
     }
 
-    @PostMapping
-    ResponseEntity<CommunicationJson> record(@PathVariable String id, @RequestBody SentForm sent) {
-        Communication made = record.submitted(Ids.ofInitiative(id), sent);
-        return ResponseEntity.created(URI.create("/api/initiatives/" + made.initiative() + "/communications"))
-                .body(CommunicationJson.of(made));
+    @Component
+    static class View implements ApiView<Communication, CommunicationJson> {
+
+    @Override
+    public CommunicationJson view(Communication communication) {
+        return CommunicationJson.of(communication);
+    }
     }
 }

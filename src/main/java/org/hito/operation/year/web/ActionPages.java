@@ -4,14 +4,20 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.command.NotACommand;
+import org.hito.command.Target;
 import org.hito.form.FormInvalid;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.operation.plan.YearAction;
+import org.hito.operation.year.ActionAccess;
 import org.hito.operation.year.ActionLinks;
 import org.hito.operation.year.ActionStart;
+import org.hito.operation.year.PlannedAction;
+import org.hito.operation.year.SentProgress;
 import org.hito.operation.year.TellAction;
-import org.hito.operation.year.VisibleYears;
 import org.hito.operation.year.WaitingActions;
+import org.hito.operation.year.Year;
 import org.hito.platform.Ids;
 import org.hito.platform.InvalidData;
 import org.hito.platform.ProblemException;
@@ -35,32 +41,24 @@ class ActionPages {
 
     private static final String PAGE = "operation/action";
 
-    private final ActionActs acts;
     private final TellAction tell;
-    private final VisibleYears years;
     private final ActionStart start;
     private final WaitingActions waiting;
     private final StartingPoints points;
     private final ActionLinks links;
     private final InitiativeFrames frames;
+    private final ActionAccess access;
+    private final Commands commands;
 
-    ActionPages(
-            ActionActs acts,
-            TellAction tell,
-            VisibleYears years,
-            ActionStart start,
-            WaitingActions waiting,
-            StartingPoints points,
-            ActionLinks links,
-            InitiativeFrames frames) {
-        this.acts = acts;
+    ActionPages(TellAction tell, ActionStart start, WaitingActions waiting, StartingPoints points, ActionLinks links, InitiativeFrames frames, ActionAccess access, Commands commands) {
         this.tell = tell;
-        this.years = years;
         this.start = start;
         this.waiting = waiting;
         this.points = points;
         this.links = links;
         this.frames = frames;
+        this.access = access;
+        this.commands = commands;
     }
 
     /** The action that the path names. */
@@ -69,22 +67,29 @@ class ActionPages {
         static Place of(String id, int year, String action) {
             return new Place(Ids.ofInitiative(id), year, Ids.of(action, "problem.action-not-found"));
         }
+
+        Target target() {
+            return Target.of(initiative).with("year", year).with("action", action);
+        }
+    }
+
+    private PlannedAction find(Place place) {
+        return access.find(place.initiative, place.year, place.action);
     }
 
     @GetMapping
     String form(@PathVariable String id, @PathVariable int year, @PathVariable String action, Model model) {
         Place place = Place.of(id, year, action);
-        Optional<ProblemException> rests =
-                tell.permission(years.of(place.initiative, year)).denial().filter(StateMoved.class::isInstance);
+        PlannedAction subject = find(place);
+        Optional<ProblemException> rests = tell.permission(subject).denial().filter(StateMoved.class::isInstance);
         if (rests.isPresent()) {
             model.addAttribute("rests", rests.get());
             model.addAttribute("initiative", frames.of(place.initiative));
             model.addAttribute("year", year);
-            model.addAttribute("action", tell.seen(place.initiative, year, place.action));
+            model.addAttribute("action", subject.action());
             return PAGE;
         }
-        int known = tell.action(place.initiative, year, place.action).progress();
-        return show(place, new SentProgress(known, null, null, true, null), model);
+        return show(subject, new SentProgress(subject.action().progress(), null, null, true, null), model);
     }
 
     @PostMapping
@@ -102,11 +107,11 @@ class ActionPages {
         Place place = Place.of(id, year, action);
         SentProgress sent = new SentProgress(progress, note, end, following, null);
         try {
-            acts.tell(place.initiative, year, place.action, sent);
+            commands.run(TellAction.class, place.target(), sent);
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             model.addAttribute("errors", invalid.errors());
-            return show(place, sent, model);
+            return show(find(place), sent, model);
         }
         flash.addFlashAttribute("notice", "operation.tell.done");
         flash.addFlashAttribute("noticeTone", "good");
@@ -115,6 +120,7 @@ class ActionPages {
 
     /** The same page with what would move; by script that part of it alone is taken over, so it is an answer, not a refusal. */
     @PostMapping("/preview")
+    @NotACommand(NotACommand.Reason.READ_ONLY)
     String preview(
             @PathVariable String id,
             @PathVariable int year,
@@ -126,30 +132,33 @@ class ActionPages {
             Model model) {
         Place place = Place.of(id, year, action);
         SentProgress sent = new SentProgress(progress, note, end, following, null);
+        PlannedAction subject = find(place);
         model.addAttribute("previewing", true);
         try {
             model.addAttribute(
                     "moves",
-                    acts.preview(place.initiative, year, place.action, sent).moves());
+                    ActionPreview.of(tell.preview(subject, sent)).moves());
         } catch (FormInvalid invalid) {
             model.addAttribute("errors", invalid.errors());
         }
-        return show(place, sent, model);
+        return show(subject, sent, model);
     }
 
-    private String show(Place place, SentProgress sent, Model model) {
-        model.addAttribute("initiative", frames.of(place.initiative));
-        model.addAttribute("year", place.year);
-        YearAction action = tell.action(place.initiative, place.year, place.action);
+    private String show(PlannedAction subject, SentProgress sent, Model model) {
+        tell.permission(subject).require();
+        Year year = subject.year();
+        YearAction action = subject.action();
+        model.addAttribute("initiative", frames.of(year.initiative()));
+        model.addAttribute("year", year.number());
         model.addAttribute("action", action);
         model.addAttribute(
                 "missing",
-                start.missing(years.of(place.initiative, place.year), action).orElse(null));
+                start.missing(year, action).orElse(null));
         model.addAttribute(
                 "awaited",
-                action.ahead() ? waiting.awaited(years.of(place.initiative, place.year), action.id()) : List.of());
-        model.addAttribute("from", points.of(place.action));
-        model.addAttribute("owned", links.of(place.action).orElse(null));
+                action.ahead() ? waiting.awaited(year, action.id()) : List.of());
+        model.addAttribute("from", points.of(action.id()));
+        model.addAttribute("owned", links.of(action.id()).orElse(null));
         model.addAttribute("sent", sent);
         if (!model.containsAttribute("errors")) {
             model.addAttribute("errors", List.<InvalidData.Error>of());

@@ -3,10 +3,13 @@ package org.hito.operation.year.web;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Optional;
+import org.hito.command.NotACommand;
 import org.hito.form.FormInvalid;
 import org.hito.initiative.Initiatives;
 import org.hito.operation.year.ActionLinks;
 import org.hito.operation.year.ActionStart;
+import org.hito.operation.year.ProgressRules;
+import org.hito.operation.year.SentProgress;
 import org.hito.operation.year.WaitingActions;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.InvalidData;
@@ -31,23 +34,17 @@ class OwnerPages {
     private final ActionLinks links;
     private final ActionStart start;
     private final WaitingActions waiting;
-    private final ActionActs acts;
     private final Initiatives initiatives;
     private final CommunityCalendar calendar;
+    private final ProgressRules rules;
 
-    OwnerPages(
-            ActionLinks links,
-            ActionStart start,
-            WaitingActions waiting,
-            ActionActs acts,
-            Initiatives initiatives,
-            CommunityCalendar calendar) {
+    OwnerPages(ActionLinks links, ActionStart start, WaitingActions waiting, Initiatives initiatives, CommunityCalendar calendar, ProgressRules rules) {
         this.links = links;
         this.start = start;
         this.waiting = waiting;
-        this.acts = acts;
         this.initiatives = initiatives;
         this.calendar = calendar;
+        this.rules = rules;
     }
 
     @GetMapping
@@ -58,6 +55,7 @@ class OwnerPages {
     }
 
     @PostMapping
+    @NotACommand(NotACommand.Reason.SECRET_LINK)
     String tell(
             @PathVariable String secret,
             @RequestParam(required = false) @Nullable Integer progress,
@@ -67,7 +65,7 @@ class OwnerPages {
         ActionLinks.Opened opened = links.open(secret);
         SentProgress sent = new SentProgress(progress, note, null, false, null);
         try {
-            var told = acts.told(opened.year(), opened.action(), sent);
+            var told = rules.read(opened.year(), opened.action(), sent);
             links.tell(secret, told.progress(), told.note());
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());

@@ -3,9 +3,13 @@ package org.hito.operation.year.web;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.NotACommand;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
+import org.hito.operation.year.ActionAccess;
 import org.hito.operation.year.ReadYear;
+import org.hito.operation.year.SentProgress;
+import org.hito.operation.year.TellAction;
 import org.hito.operation.year.VisibleYears;
 import org.hito.operation.year.Year;
 import org.hito.operation.year.YearView;
@@ -32,15 +36,17 @@ class YearApi {
     private final VisibleYears years;
     private final YearActions actions;
     private final ReadYear read;
-    private final ActionActs acts;
     private final CommunityCalendar calendar;
+    private final ActionAccess access;
+    private final TellAction tell;
 
-    YearApi(VisibleYears years, YearActions actions, ReadYear read, ActionActs acts, CommunityCalendar calendar) {
+    YearApi(VisibleYears years, YearActions actions, ReadYear read, CommunityCalendar calendar, ActionAccess access, TellAction tell) {
         this.years = years;
         this.actions = actions;
         this.read = read;
-        this.acts = acts;
         this.calendar = calendar;
+        this.access = access;
+        this.tell = tell;
     }
 
     @InitBinder
@@ -72,26 +78,15 @@ class YearApi {
         return years.paper(Ids.ofInitiative(id), year, number);
     }
 
-    /** How an action is doing; a later end moves what waits for it, if that is to follow. */
-    @PostMapping("/{year}/actions/{action}")
-    YearView tell(
-            @PathVariable String id,
-            @PathVariable int year,
-            @PathVariable String action,
-            @RequestBody SentProgress sent) {
-        UUID initiative = Ids.ofInitiative(id);
-        acts.tell(initiative, year, ofAction(action), sent);
-        return read.of(years.of(initiative, year));
-    }
-
     /** What the same body would move; changes nothing. */
     @PostMapping("/{year}/actions/{action}/preview")
+    @NotACommand(NotACommand.Reason.READ_ONLY)
     ActionPreview preview(
             @PathVariable String id,
             @PathVariable int year,
             @PathVariable String action,
             @RequestBody SentProgress sent) {
-        return acts.preview(Ids.ofInitiative(id), year, ofAction(action), sent);
+        return ActionPreview.of(tell.preview(access.find(Ids.ofInitiative(id), year, ofAction(action)), sent));
     }
 
     private static UUID ofAction(String id) {

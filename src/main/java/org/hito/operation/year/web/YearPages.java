@@ -5,10 +5,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.command.Commands;
 import org.hito.council.condition.ConditionList;
 import org.hito.council.condition.FollowedCondition;
 import org.hito.initiative.InitiativeFrames;
-import org.hito.initiative.TeamAccess;
+import org.hito.initiative.Initiatives;
+import org.hito.operation.plan.YearActions;
+import org.hito.operation.year.PlannedAction;
 import org.hito.operation.year.ReadYear;
 import org.hito.operation.year.TellAction;
 import org.hito.operation.year.VisibleYears;
@@ -18,6 +21,7 @@ import org.hito.operation.year.YearStatus;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.results.design.DesignEvaluation;
 import org.hito.results.reading.ReadIndicator;
 import org.hito.results.reading.ReadIndicators;
 import org.hito.results.reading.Reading;
@@ -33,26 +37,21 @@ class YearPages {
     private final VisibleYears years;
     private final ReadYear read;
     private final ReadIndicators indicators;
-    private final TellAction tell;
     private final ConditionList conditions;
-    private final TeamAccess team;
     private final InitiativeFrames frames;
+    private final YearActions actions;
+    private final Initiatives initiatives;
+    private final Commands commands;
 
-    YearPages(
-            VisibleYears years,
-            ReadYear read,
-            ReadIndicators indicators,
-            TellAction tell,
-            ConditionList conditions,
-            TeamAccess team,
-            InitiativeFrames frames) {
+    YearPages(VisibleYears years, ReadYear read, ReadIndicators indicators, ConditionList conditions, InitiativeFrames frames, YearActions actions, Initiatives initiatives, Commands commands) {
         this.years = years;
         this.read = read;
         this.indicators = indicators;
-        this.tell = tell;
         this.conditions = conditions;
-        this.team = team;
         this.frames = frames;
+        this.actions = actions;
+        this.initiatives = initiatives;
+        this.commands = commands;
     }
 
     @GetMapping("/initiatives/{id}/years")
@@ -85,13 +84,13 @@ class YearPages {
                         .filter(it -> it.reading() == Reading.ON_COURSE)
                         .count());
         model.addAttribute("working", year.status() == YearStatus.APPROVED);
-        model.addAttribute("tells", tell.permission(year).isGranted());
+        model.addAttribute("tells", actions.of(year.id()).stream().limit(1).anyMatch(it -> commands.permits(TellAction.class, new PlannedAction(year, it))));
         List<YearPaper> papers = years.papers(year);
         model.addAttribute("papers", papers);
         model.addAttribute("conditions", conditions(initiative, papers));
         model.addAttribute(
                 "designs",
-                year.status() != YearStatus.CLOSED && team.permission(initiative).isGranted());
+                year.status() != YearStatus.CLOSED && commands.permits(DesignEvaluation.class, initiatives.get(initiative)));
         return "operation/year";
     }
 

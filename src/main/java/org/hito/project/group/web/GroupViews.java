@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.ApiView;
 import org.hito.identity.People;
 import org.hito.platform.Ids;
 import org.hito.project.register.ProjectAccess;
@@ -14,7 +15,7 @@ import org.springframework.stereotype.Component;
 
 /** Working groups with the names of their members. */
 @Component
-class GroupViews {
+class GroupViews implements ApiView<WorkingGroup, GroupViews.GroupView> {
 
     record Member(String username, String displayName) {}
 
@@ -49,7 +50,8 @@ class GroupViews {
         return view(access.group(Ids.of(id, "problem.group-not-found")));
     }
 
-    GroupView view(WorkingGroup group) {
+    @Override
+    public GroupView view(WorkingGroup group) {
         return new GroupView(
                 group.id(),
                 group.initiative(),

@@ -1,29 +1,24 @@
 package org.hito.project.money.web;
 
 import java.math.BigDecimal;
-import java.net.URI;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.ApiView;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.organisation.register.Plain;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.project.money.RecordSpending;
 import org.hito.project.money.Spending;
 import org.hito.project.money.Spendings;
 import org.hito.project.register.ProjectAccess;
-import org.hito.command.SentForm;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -31,7 +26,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** The money of projects by API. */
 @RestController
 @RequestMapping("/api/projects/{id}/spendings")
-class SpendingApi {
+class SpendingApi implements ApiView<Spending, SpendingApi.SpendingJson> {
 
     /**
      * Money that was spent.
@@ -72,23 +67,14 @@ class SpendingApi {
         }
     }
 
-    private final RecordSpending recordSpending;
     private final ProjectAccess access;
     private final Spendings spendings;
     private final People people;
 
-    SpendingApi(RecordSpending recordSpending, ProjectAccess access, Spendings spendings, People people) {
-        this.recordSpending = recordSpending;
+    SpendingApi(ProjectAccess access, Spendings spendings, People people) {
         this.access = access;
         this.spendings = spendings;
         this.people = people;
-    }
-
-    @PostMapping
-    ResponseEntity<SpendingJson> record(@PathVariable String id, @RequestBody SentForm sent) {
-        Spending spending = recordSpending.submitted(Ids.of(id, "problem.project-not-found"), sent);
-        return ResponseEntity.created(URI.create("/api/projects/" + id + "/spendings"))
-                .body(json(List.of(spending)).get(0));
     }
 
     @GetMapping
@@ -98,6 +84,11 @@ class SpendingApi {
             @RequestParam(required = false) @Nullable Integer limit) {
         UUID project = access.visible(Ids.of(id, "problem.project-not-found")).id();
         return spendings.page(project, after, PageLimit.of(limit)).with(this::json);
+    }
+
+    @Override
+    public SpendingJson view(Spending spending) {
+        return json(List.of(spending)).get(0);
     }
 
     private List<SpendingJson> json(List<Spending> these) {

@@ -1,23 +1,16 @@
 package org.hito.project.proposal.web;
 
-import java.net.URI;
-import java.util.UUID;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.project.paper.ProjectView;
 import org.hito.project.paper.ReadProject;
-import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.project.register.ProjectList;
 import org.hito.project.register.ProjectSummary;
 import org.hito.project.register.web.AskedProjects;
-import org.hito.command.SentForm;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -25,20 +18,12 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class ProjectApi {
 
-    private final ProposeProjectStart start;
     private final ProjectList list;
     private final ReadProject read;
 
-    ProjectApi(ProposeProjectStart start, ProjectList list, ReadProject read) {
-        this.start = start;
+    ProjectApi(ProjectList list, ReadProject read) {
         this.list = list;
         this.read = read;
-    }
-
-    @PostMapping("/api/initiatives/{id}/projects")
-    ResponseEntity<ProjectView> propose(@PathVariable String id, @RequestBody SentForm sent) {
-        UUID project = start.submitted(Ids.ofInitiative(id), sent).id();
-        return ResponseEntity.created(URI.create("/api/projects/" + project)).body(read.of(project));
     }
 
     @GetMapping("/api/projects")

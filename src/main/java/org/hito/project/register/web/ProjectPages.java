@@ -77,7 +77,7 @@ class ProjectPages {
         model.addAttribute("seesGroups", access.seesGroups(initiative));
         model.addAttribute(
                 "mayPropose",
-                access.mayPropose(initiative) && initiatives.status(initiative).atWork());
+                access.permissionToPropose(initiatives.get(initiative)).isGranted());
         show(asked.of(id), after, model);
         return "project/of-initiative";
     }

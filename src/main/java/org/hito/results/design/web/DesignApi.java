@@ -3,18 +3,16 @@ package org.hito.results.design.web;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.ApiView;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
-import org.hito.results.design.DesignEvaluation;
 import org.hito.results.design.DesignedPart;
 import org.hito.results.design.EvaluationDesign;
 import org.hito.results.design.EvaluationDesigns;
-import org.hito.command.SentForm;
+import org.springframework.stereotype.Component;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PutMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -24,12 +22,10 @@ import org.springframework.web.bind.annotation.RestController;
 class DesignApi {
 
     private final EvaluationDesigns designs;
-    private final DesignEvaluation design;
     private final InitiativeAccess access;
 
-    DesignApi(EvaluationDesigns designs, DesignEvaluation design, InitiativeAccess access) {
+    DesignApi(EvaluationDesigns designs, InitiativeAccess access) {
         this.designs = designs;
-        this.design = design;
         this.access = access;
     }
 
@@ -59,9 +55,12 @@ class DesignApi {
                 .toList();
     }
 
-    /** Takes the place of what was written before, by the form {@code design-evaluation}. */
-    @PutMapping
-    DesignJson change(@PathVariable String id, @RequestBody SentForm sent) {
-        return DesignJson.of(design.submitted(Ids.ofInitiative(id), sent));
+    @Component
+    static class View implements ApiView<EvaluationDesign, DesignJson> {
+
+    @Override
+    public DesignJson view(EvaluationDesign design) {
+        return DesignJson.of(design);
+    }
     }
 }

@@ -27,7 +27,7 @@ class RecordMeasurementHandler implements FormHandler<RecordMeasurementForm> {
 
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        return record.known(indicator(task));
+        return record.prefill(indicator(task));
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.hito.results.reading.web;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.hito.command.Commands;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.document.DocumentView;
@@ -34,28 +35,20 @@ class IndicatorPages {
     private final Indicators indicators;
     private final BaselineChanges changes;
     private final RoundList rounds;
-    private final IndicatorActs acts;
     private final Initiatives initiatives;
     private final People people;
     private final Documents documents;
+    private final Commands commands;
 
-    IndicatorPages(
-            ReadIndicators reading,
-            Indicators indicators,
-            BaselineChanges changes,
-            RoundList rounds,
-            IndicatorActs acts,
-            Initiatives initiatives,
-            People people,
-            Documents documents) {
+    IndicatorPages(ReadIndicators reading, Indicators indicators, BaselineChanges changes, RoundList rounds, Initiatives initiatives, People people, Documents documents, Commands commands) {
         this.reading = reading;
         this.indicators = indicators;
         this.changes = changes;
         this.rounds = rounds;
-        this.acts = acts;
         this.initiatives = initiatives;
         this.people = people;
         this.documents = documents;
+        this.commands = commands;
     }
 
     @GetMapping
@@ -68,7 +61,7 @@ class IndicatorPages {
         model.addAttribute("it", indicator);
         model.addAttribute("read", read);
         model.addAttribute("chart", IndicatorChart.of(read));
-        model.addAttribute("may", acts.open(indicator));
+        model.addAttribute("may", commands.may(indicator));
         Initiative initiative = initiatives.get(indicator.initiative());
         model.addAttribute("initiative", initiative.name());
         model.addAttribute("asks", initiative.status() == InitiativeStatus.OPERATING);

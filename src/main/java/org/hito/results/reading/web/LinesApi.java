@@ -1,21 +1,20 @@
 package org.hito.results.reading.web;
 
-import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.swagger.v3.oas.annotations.Hidden;
-import io.swagger.v3.oas.annotations.media.Schema;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.command.NotACommand;
 import org.hito.document.UploadDocument;
 import org.hito.platform.Ids;
 import org.hito.platform.InvalidData;
 import org.hito.results.measurement.ReadLine;
 import org.hito.results.measurement.RecordLines;
+import org.hito.results.measurement.RecordValidLines.SentText;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.http.MediaType;
@@ -40,11 +39,6 @@ class LinesApi {
         this.messages = messages;
     }
 
-    /** @param others keys that have no place in it */
-    record SentText(
-            @Nullable String text,
-            @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) {}
-
     /**
      * A value as it was understood; what was not is null.
      *
@@ -68,11 +62,9 @@ class LinesApi {
      */
     record LookedAt(String text, List<String> sheets, List<LineJson> lines) {}
 
-    /** @param left text of the lines that are to be mended; empty once all are recorded */
-    record TakenIn(int recorded, String left) {}
-
     /** Reads a CSV or XLSX file as text and says what is wrong in it; nothing is recorded. */
     @PostMapping(path = "/file", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
+    @NotACommand(NotACommand.Reason.UPLOAD)
     LookedAt file(@PathVariable String id, @RequestParam MultipartFile file, Locale locale) throws IOException {
         UUID initiative = Ids.ofInitiative(id);
         RecordLines.Brought brought = record.bring(
@@ -85,24 +77,19 @@ class LinesApi {
     /** Whoever sends anything else is told so, if there is an initiative to tell of. */
     @Hidden
     @PostMapping("/file")
+    @NotACommand(NotACommand.Reason.UPLOAD)
     void nothing(@PathVariable String id) {
         record.bring(Ids.ofInitiative(id), "", new byte[0]);
     }
 
     /** What the same text would record; changes nothing. */
     @PostMapping("/preview")
+    @NotACommand(NotACommand.Reason.READ_ONLY)
     LookedAt look(@PathVariable String id, @RequestBody SentText sent, Locale locale) {
         return new LookedAt(
                 Objects.requireNonNullElse(sent.text(), ""),
                 List.of(),
                 lines(Ids.ofInitiative(id), sent.text(), locale));
-    }
-
-    /** Records the lines that are right and gives the others back. */
-    @PostMapping("/right")
-    TakenIn right(@PathVariable String id, @RequestBody SentText sent) {
-        RecordLines.Taken taken = record.right(Ids.ofInitiative(id), sent.text(), sent.others());
-        return new TakenIn(taken.recorded(), taken.left());
     }
 
     private List<LineJson> lines(UUID initiative, @Nullable String text, Locale locale) {

@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.command.NotACommand;
+import org.hito.command.Target;
 import org.hito.document.UploadDocument;
 import org.hito.form.FormInvalid;
 import org.hito.initiative.InitiativeFrames;
@@ -13,9 +16,11 @@ import org.hito.initiative.TeamAccess;
 import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
 import org.hito.platform.ProblemException;
+import org.hito.platform.past.TodayOnly;
 import org.hito.results.indicator.Indicators;
 import org.hito.results.measurement.ReadLine;
 import org.hito.results.measurement.RecordLines;
+import org.hito.results.measurement.RecordValidLines;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.http.HttpStatus;
@@ -41,18 +46,15 @@ class LinesPages {
     private final TeamAccess team;
     private final InitiativeFrames frames;
     private final MessageSource messages;
+    private final Commands commands;
 
-    LinesPages(
-            RecordLines record,
-            Indicators indicators,
-            TeamAccess team,
-            InitiativeFrames frames,
-            MessageSource messages) {
+    LinesPages(RecordLines record, Indicators indicators, TeamAccess team, InitiativeFrames frames, MessageSource messages, Commands commands) {
         this.record = record;
         this.indicators = indicators;
         this.team = team;
         this.frames = frames;
         this.messages = messages;
+        this.commands = commands;
     }
 
     /**
@@ -64,6 +66,7 @@ class LinesPages {
     record Looked(long right, List<ReadLine> sample) {}
 
     @GetMapping
+    @TodayOnly
     String blank(@PathVariable String id, Model model) {
         return show(Ids.ofInitiative(id), "", model);
     }
@@ -78,7 +81,7 @@ class LinesPages {
             RedirectAttributes flash) {
         UUID initiative = Ids.ofInitiative(id);
         try {
-            record.execute(initiative, text, null);
+            commands.run(RecordLines.class, Target.of(initiative), new RecordLines.SentLines(text, null));
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             return looked(initiative, text, model);
@@ -88,6 +91,7 @@ class LinesPages {
 
     /** What a file holds, as it was understood. */
     @PostMapping("/file")
+    @NotACommand(value = NotACommand.Reason.UPLOAD, api = "POST /api/initiatives/{id}/measurements/file")
     String bring(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable MultipartFile file,
@@ -116,6 +120,7 @@ class LinesPages {
 
     /** What was pasted, as it is understood. */
     @PostMapping("/look")
+    @NotACommand(value = NotACommand.Reason.READ_ONLY, api = "POST /api/initiatives/{id}/measurements/preview")
     String look(@PathVariable String id, @RequestParam(required = false) @Nullable String text, Model model) {
         return looked(Ids.ofInitiative(id), text, model);
     }
@@ -128,7 +133,7 @@ class LinesPages {
             Model model,
             RedirectAttributes flash) {
         UUID initiative = Ids.ofInitiative(id);
-        RecordLines.Taken taken = record.right(initiative, text, null);
+        RecordValidLines.TakenIn taken = commands.run(RecordValidLines.class, Target.of(initiative), new RecordValidLines.SentText(text, null));
         if (taken.left().isEmpty()) {
             return noted(initiative, flash);
         }

@@ -1,8 +1,9 @@
-package org.hito.creation.phase.web;
+package org.hito.creation.phase;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Map;
+import org.hito.command.ExtraKeys;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
@@ -17,4 +18,4 @@ public record SentPlan(
         @Schema(format = "date") @Nullable String planned,
         @Nullable String grounds,
         @Nullable Boolean following,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) {}
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}

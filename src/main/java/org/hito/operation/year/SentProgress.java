@@ -1,8 +1,9 @@
-package org.hito.operation.year.web;
+package org.hito.operation.year;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Map;
+import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param following whether what waits for the action moves by the same working days; not if it is left out
  * @param others keys that have no place in it
  */
-record SentProgress(
+public record SentProgress(
         @Nullable Integer progress,
         @Nullable String note,
         @Schema(format = "date") @Nullable String end,
         @Nullable Boolean following,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) {}
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}

@@ -1,0 +1,63 @@
+package org.hito.operation.agreement;
+
+import java.time.Clock;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.identity.People;
+import org.hito.platform.StateMoved;
+import org.springframework.stereotype.Component;
+
+/** Adds a signature to the current version of an agreement, and writes the audit entry. */
+@Component
+class Signatures {
+
+    private final Agreements agreements;
+    private final Members members;
+    private final People people;
+    private final Trail trail;
+    private final Clock clock;
+
+    Signatures(Agreements agreements, Members members, People people, Trail trail, Clock clock) {
+        this.agreements = agreements;
+        this.members = members;
+        this.people = people;
+        this.trail = trail;
+        this.clock = clock;
+    }
+
+    void add(
+            UUID initiative,
+            UUID organisation,
+            String signer,
+            LocalDate on,
+            boolean paper,
+            List<String> evidence,
+            Map<String, String> hashes) {
+        Agreement text =
+                agreements.last(initiative).orElseThrow(() -> StateMoved.slip("problem.agreement-nobody-missing"));
+        agreements.add(new Signature(
+                UUID.randomUUID(),
+                initiative,
+                text.version(),
+                organisation,
+                signer,
+                on,
+                paper,
+                evidence,
+                people.current().id(),
+                clock.instant()));
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "operation.agreement-signed")
+                .with("version", text.version())
+                .with("organisation", organisation.toString())
+                .with("name", members.name(Map.of(), organisation))
+                .with("signer", signer)
+                .with("signedOn", on.toString())
+                .with("onPaper", paper)
+                .evidence(hashes));
+    }
+}

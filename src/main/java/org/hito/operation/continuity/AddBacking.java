@@ -1,0 +1,48 @@
+package org.hito.operation.continuity;
+
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.Optional;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.form.FieldError;
+import org.hito.initiative.Initiative;
+import org.hito.platform.Permission;
+import org.springframework.http.HttpStatus;
+
+/** The director records a policy, plan or government that backs the initiative, and when it ends. */
+@CommandRoute(
+        name = "add-backing",
+        summary = "Record what backs an initiative, and until when",
+        page = "/initiatives/{id}/continuity",
+        operation = "continuity_add",
+        status = HttpStatus.CREATED,
+        customPage = true)
+public class AddBacking implements InputCommand<Initiative, SentBacking, Backing> {
+
+    private static final int MAX_NAME = 200;
+
+    private final PrepareEnds ends;
+
+    AddBacking(PrepareEnds ends) {
+        this.ends = ends;
+    }
+
+    @Override
+    public Permission permission(Initiative initiative) {
+        return ends.permission(initiative);
+    }
+
+    @Override
+    public Backing execute(Initiative initiative, SentBacking input, InputCheck check) {
+        Optional<Backing.Kind> kind = Arrays.stream(Backing.Kind.values()).filter(it -> it.name().equals(input.kind())).findFirst();
+        if (kind.isEmpty()) {
+            check.add(FieldError.of("kind", "required"));
+        }
+        String name = check.text("name", input.name(), MAX_NAME);
+        LocalDate lastDay = check.day("ends", input.ends());
+        check.validate();
+        return ends.add(initiative.id(), kind.orElseThrow(), name, lastDay);
+    }
+}

@@ -1,0 +1,67 @@
+package org.hito.operation.continuity;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
+
+/** The director records what is prepared for the end of a backing. */
+@CommandRoute(
+        name = "prepare-end",
+        summary = "Record what is prepared for the end of a backing",
+        page = "/initiatives/{id}/continuity/{backing}",
+        operation = "continuity_prepare",
+        customPage = true)
+public class PrepareBackingEnd implements InputCommand<PrepareBackingEnd.Subject, SentPreparation, Backing>, SubjectLoader<PrepareBackingEnd.Subject> {
+
+    public record Subject(Initiative initiative, Backing backing) {}
+
+    private static final String NOT_FOUND = "problem.backing-not-found";
+    private static final int MAX_PREPARATION = 2_000;
+
+    private final PrepareEnds ends;
+    private final Backings backings;
+    private final InitiativeAccess access;
+
+    PrepareBackingEnd(PrepareEnds ends, Backings backings, InitiativeAccess access) {
+        this.ends = ends;
+        this.backings = backings;
+        this.access = access;
+    }
+
+    @Override
+    public Subject find(Target target) {
+        UUID initiativeId = target.id("problem.initiative-not-found");
+        UUID id = target.id("backing", NOT_FOUND);
+        Initiative initiative = access.visible(initiativeId);
+        return backings.of(List.of(initiative)).stream()
+                .filter(it -> it.id().equals(id))
+                .findFirst()
+                .map(it -> new Subject(initiative, it))
+                .orElseThrow(() -> new NotFound(NOT_FOUND));
+    }
+
+    @Override
+    public String page(Subject subject) {
+        return "/initiatives/" + subject.initiative().id() + "/continuity";
+    }
+
+    @Override
+    public Permission permission(Subject subject) {
+        return ends.permission(subject.initiative());
+    }
+
+    @Override
+    public Backing execute(Subject subject, SentPreparation input, InputCheck check) {
+        String preparation = check.text("prepared", input.prepared(), MAX_PREPARATION);
+        check.validate();
+        return ends.prepare(subject.backing(), preparation);
+    }
+}

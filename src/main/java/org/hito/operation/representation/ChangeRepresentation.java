@@ -1,0 +1,56 @@
+package org.hito.operation.representation;
+
+import java.util.List;
+import org.hito.command.CommandRoute;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.Permission;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.springframework.core.annotation.Order;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Stores a new version of a representation, for example after a meeting or a result. */
+@Order(2)
+@CommandRoute(
+        name = "record-representation",
+        summary = "Replace a representation with a new version",
+        page = "/representations/{id}/change",
+        api = "PUT /api/representations/{id}",
+        operation = "representation_change",
+        notice = "representation.recorded")
+@CommandForm(title = "representation.record")
+public class ChangeRepresentation implements FormCommand<Representation, Representation> {
+
+    private final RecordRepresentation record;
+    private final TeamAccess team;
+    private final JsonMapper json;
+
+    ChangeRepresentation(RecordRepresentation record, TeamAccess team, JsonMapper json) {
+        this.record = record;
+        this.team = team;
+        this.json = json;
+    }
+
+    @Override
+    public Permission permission(Representation last) {
+        return team.permission(last.initiative());
+    }
+
+    @Override
+    public FormPrefill prefill(Representation last) {
+        ObjectNode data = json.valueToTree(last);
+        data.remove(List.of("id", "version", "initiative", "person", "at"));
+        if (last.result() == null) {
+            data.remove("result");
+        }
+        return FormPrefill.of(data);
+    }
+
+    @Override
+    public Representation execute(Representation last, FormInput input) {
+        return record.save(last.initiative(), last, input);
+    }
+}

@@ -1,0 +1,48 @@
+package org.hito.operation.year;
+
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
+import org.hito.platform.Permission;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
+
+/** Creates the address at which an action's owner reports progress without signing in. It replaces the earlier address. */
+@CommandRoute(
+        name = "make-action-link",
+        summary = "Create the link for an action's owner, replacing the earlier one",
+        page = "/initiatives/{id}/years/{year:int}/actions/{action}/link",
+        api = "POST /api/initiatives/{id}/years/{year:number}/actions/{action}/link",
+        operation = "actionLink_make",
+        status = HttpStatus.CREATED)
+public class MakeActionLink implements ButtonCommand<PlannedAction, MakeActionLink.MadeLink> {
+
+    /** @param address shown only this once */
+    public record MadeLink(String address) {}
+
+    private final ActionAccess access;
+    private final ActionLinks links;
+
+    MakeActionLink(ActionAccess access, ActionLinks links) {
+        this.access = access;
+        this.links = links;
+    }
+
+    @Override
+    public Permission permission(PlannedAction subject) {
+        return access.permission(subject.year());
+    }
+
+    @Override
+    public MadeLink execute(PlannedAction subject) {
+        return new MadeLink(ServletUriComponentsBuilder.fromCurrentContextPath()
+                .path("/progress/{secret}")
+                .buildAndExpand(links.make(subject))
+                .toUriString());
+    }
+
+    @Override
+    public Redirect redirect(PlannedAction subject, MadeLink link, Redirect standard) {
+        return standard.with("made", link.address());
+    }
+}

@@ -1,0 +1,79 @@
+package org.hito.operation.year;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.hito.command.InputCheck;
+import org.hito.command.InputChecks;
+import org.hito.form.FieldError;
+import org.hito.operation.plan.YearAction;
+import org.hito.operation.year.TellAction.Told;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Validates a progress report on an action, whether it comes from the team or from the action's owner. */
+@Component
+public class ProgressRules {
+
+    private static final int WHOLE = 100;
+    private static final int LONGEST_NOTE = 300;
+
+    private final ActionStart start;
+    private final InputChecks checks;
+
+    ProgressRules(ActionStart start, InputChecks checks) {
+        this.start = start;
+        this.checks = checks;
+    }
+
+    /** For a report that is validated outside the command: a preview, or a report by the owner. */
+    public Told read(Year year, YearAction action, SentProgress sent) {
+        return read(year, action, sent, checks.start(TellAction.NAME, sent));
+    }
+
+    Told read(Year year, YearAction action, SentProgress sent, InputCheck check) {
+        check.between(Set.of("progress"), () -> wrong(sent.progress()));
+        check.between(Set.of("progress"), () -> unfounded(year, action, sent.progress()));
+        String note =
+                sent.note() == null || sent.note().isBlank() ? null : check.text("note", sent.note(), LONGEST_NOTE);
+        boolean over = Integer.valueOf(WHOLE).equals(sent.progress())
+                && sent.end() != null
+                && !sent.end().isBlank();
+        // Only a finished action may end in the past.
+        LocalDate end = over ? check.anyDay("end", sent.end()) : check.optionalDay("end", sent.end());
+        check.between(
+                Set.of("end"),
+                () -> end != null && end.isBefore(action.start())
+                        ? List.of(FieldError.notBefore("end", action.start()))
+                        : List.of());
+        check.validate();
+        return new Told(
+                sent.progress() == null ? 0 : sent.progress(), note, end, Boolean.TRUE.equals(sent.following()));
+    }
+
+    /** An action begins with the baseline of its indicator. */
+    private List<FieldError> unfounded(Year year, YearAction action, @Nullable Integer progress) {
+        return progress == null || progress == 0
+                ? List.of()
+                : start.missing(year, action).stream()
+                        .map(it -> new FieldError(
+                                        "progress",
+                                        "max",
+                                        Map.of("kind", "baseline", "limit", 0, "actual", it.indicator()))
+                                .byRule())
+                        .toList();
+    }
+
+    private static List<FieldError> wrong(@Nullable Integer progress) {
+        if (progress == null) {
+            return List.of(new FieldError("progress", "required", Map.of("kind", "number")));
+        }
+        if (progress < 0) {
+            return List.of(new FieldError("progress", "min", Map.of("limit", 0, "actual", progress)));
+        }
+        return progress > WHOLE
+                ? List.of(new FieldError("progress", "max", Map.of("limit", WHOLE, "actual", progress)))
+                : List.of();
+    }
+}

@@ -1,0 +1,50 @@
+package org.hito.project.group;
+
+import java.time.Clock;
+import org.hito.audit.Trail;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.SentGrounds;
+import org.hito.platform.Permission;
+import org.hito.project.register.ProjectAccess;
+import org.hito.project.register.WorkingGroup;
+import org.hito.project.register.WorkingGroups;
+
+/** Closes a working group. It takes no new projects, and its current projects continue. */
+@CommandRoute(
+        name = "close-working-group",
+        summary = "Close a working group, with reasons",
+        page = "/groups/{id}/close",
+        operation = "workingGroup_close",
+        notice = "project.group.closed",
+        errors = CommandRoute.Errors.NONE)
+public class CloseWorkingGroup implements InputCommand<WorkingGroup, SentGrounds, None> {
+
+    private final ProjectAccess access;
+    private final WorkingGroups groups;
+    private final Trail trail;
+    private final Clock clock;
+
+    CloseWorkingGroup(ProjectAccess access, WorkingGroups groups, Trail trail, Clock clock) {
+        this.access = access;
+        this.groups = groups;
+        this.trail = trail;
+        this.clock = clock;
+    }
+
+    @Override
+    public Permission permission(WorkingGroup group) {
+        return access.permissionToChange(group);
+    }
+
+    @Override
+    public None execute(WorkingGroup group, SentGrounds input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        groups.close(group.id(), clock.instant());
+        trail.record(ChangeWorkingGroup.entry(group, "project.group-closed").with("grounds", grounds));
+        return None.NONE;
+    }
+}
