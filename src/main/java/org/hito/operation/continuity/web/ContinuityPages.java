@@ -3,7 +3,7 @@ package org.hito.operation.continuity.web;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.form.FormInvalid;
@@ -86,10 +86,10 @@ class ContinuityPages {
     }
 
     private String done(
-            String id, String notice, HttpServletResponse response, Model model, RedirectAttributes flash, Function<Target, Backing> command) {
+            String id, String notice, HttpServletResponse response, Model model, RedirectAttributes flash, Consumer<Target> command) {
         UUID initiative = Ids.ofInitiative(id);
         try {
-            command.apply(Target.of(initiative));
+            command.accept(Target.of(initiative));
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             model.addAttribute("errors", invalid.errors());
