@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.command.Commands;
+import org.hito.command.SentAct;
 import org.hito.command.SentGrounds;
 import org.hito.command.Target;
 import org.hito.council.advisory.CloseConsultation;
@@ -22,6 +23,7 @@ import org.hito.creation.registration.RegisterInitiativeStart;
 import org.hito.demo.Story.Cast;
 import org.hito.demo.Story.Life;
 import org.hito.demo.Story.Step;
+import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.InboxTasks;
 import org.hito.workflow.task.MyTasks.TaskView;
 import org.hito.workflow.task.TaskRow;
@@ -55,10 +57,11 @@ class DemoLife {
     private static final Set<String> OF_CONDITIONS = Set.of("meet-condition", "verify-condition");
     private static final String OPINION = "give-opinion";
 
+
     private final DemoActs acts;
     private final DemoTexts texts;
     private final DemoInitiatives initiatives;
-    private final RegisterInitiativeStart register;
+    private final FormCommands commands;
     private final InboxTasks tasks;
     private final DemoVotes votes;
     private final DemoBodies bodies;
@@ -67,26 +70,14 @@ class DemoLife {
     private final Commands runner;
     private final HoldInitiative hold;
     private final ResumeInitiative resume;
+    private final Recuse recuse;
     private final JsonMapper json;
 
-    DemoLife(
-            DemoActs acts,
-            DemoTexts texts,
-            DemoInitiatives initiatives,
-            RegisterInitiativeStart register,
-            InboxTasks tasks,
-            DemoVotes votes,
-            DemoBodies bodies,
-            DemoActors actors,
-            Consultations consultations,
-            Commands runner,
-            HoldInitiative hold,
-            ResumeInitiative resume,
-            JsonMapper json) {
+    DemoLife(DemoActs acts, DemoTexts texts, DemoInitiatives initiatives, FormCommands commands, InboxTasks tasks, DemoVotes votes, DemoBodies bodies, DemoActors actors, Consultations consultations, Commands runner, HoldInitiative hold, ResumeInitiative resume, Recuse recuse, JsonMapper json) {
         this.acts = acts;
         this.texts = texts;
         this.initiatives = initiatives;
-        this.register = register;
+        this.commands = commands;
         this.tasks = tasks;
         this.votes = votes;
         this.bodies = bodies;
@@ -95,6 +86,7 @@ class DemoLife {
         this.runner = runner;
         this.hold = hold;
         this.resume = resume;
+        this.recuse = recuse;
         this.json = json;
     }
 
@@ -154,7 +146,7 @@ class DemoLife {
     private boolean play(Life life, Step step, int done) {
         if (step.what().equals(REGISTER)) {
             ObjectNode registration = (ObjectNode) texts.spoken(life.registration(), life.words(), acts.today());
-            acts.as(DIRECTOR, () -> register.submitted(registration, true));
+            acts.as(DIRECTOR, () -> commands.submit(RegisterInitiativeStart.class, RegisterInitiativeStart.demonstration(), registration));
             return true;
         }
         UUID initiative = initiatives.named(life.registration().path("name").asString());
@@ -180,8 +172,8 @@ class DemoLife {
             case "end-opinions" -> runner.run(CloseConsultation.class, Target.of(asked(initiative)), SentGrounds.of(grounds));
             case "recuse" ->
                 runner.run(Recuse.class, Target.of(votes.open(initiative, null).orElseThrow().id()), new SentRecusal(grounds, null, null));
-            case "hold" -> hold.execute(initiative, grounds, step.untilDate());
-            case "resume" -> resume.execute(initiative, grounds);
+            case "hold" -> runner.run(HoldInitiative.class, Target.of(initiative), SentAct.of(grounds, Objects.toString(step.untilDate(), "")));
+            case "resume" -> runner.run(ResumeInitiative.class, Target.of(initiative), SentAct.of(grounds, null));
             default -> throw new IllegalStateException("The demonstration knows no step " + step.what());
         }
     }

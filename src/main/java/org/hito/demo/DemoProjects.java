@@ -19,6 +19,7 @@ import org.hito.project.money.RecordSpending;
 import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.project.register.GateDeciders;
 import org.hito.project.register.Projects;
+import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.InboxTasks;
 import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +44,7 @@ class DemoProjects {
 
     private final DemoActs acts;
     private final DemoTexts texts;
-    private final ProposeProjectStart propose;
-    private final RecordSpending spend;
+    private final FormCommands commands;
     private final InboxTasks tasks;
     private final DemoVotes votes;
     private final Commands runner;
@@ -58,8 +58,7 @@ class DemoProjects {
     DemoProjects(
             DemoActs acts,
             DemoTexts texts,
-            ProposeProjectStart propose,
-            RecordSpending spend,
+            FormCommands commands,
             InboxTasks tasks,
             DemoVotes votes,
             Commands runner,
@@ -71,8 +70,7 @@ class DemoProjects {
             JsonMapper json) {
         this.acts = acts;
         this.texts = texts;
-        this.propose = propose;
-        this.spend = spend;
+        this.commands = commands;
         this.tasks = tasks;
         this.votes = votes;
         this.runner = runner;
@@ -140,7 +138,7 @@ class DemoProjects {
         if (told.has(GROUP)) {
             told.put(GROUP, groups.id(initiative, told.path(GROUP).asString()).toString());
         }
-        acts.run(venture.by(), () -> propose.submitted(initiative, told));
+        acts.run(venture.by(), () -> commands.submit(ProposeProjectStart.class, initiative, told));
     }
 
     /** @param decided at a gate, else null */
@@ -205,9 +203,9 @@ class DemoProjects {
         String day = acts.today().toString();
         all.forEach(it -> acts.run(
                 DIRECTOR,
-                () -> spend.submitted(project, (ObjectNode) acts.withEvidence(
+                () -> commands.submit(RecordSpending.class, project, (ObjectNode) acts.withEvidence(
                         it.put("spentOn", day),
                         initiative,
-                        spend.handed(project).reference()))));
+                        commands.form(RecordSpending.class, project).reference()))));
     }
 }

@@ -28,14 +28,12 @@ class DemoPublication {
 
     private final DemoActs acts;
     private final DemoInitiatives initiatives;
-    private final RecordCommunication record;
     private final FormCommands commands;
     private final Commands runner;
 
-    DemoPublication(DemoActs acts, DemoInitiatives initiatives, RecordCommunication record, FormCommands commands, Commands runner) {
+    DemoPublication(DemoActs acts, DemoInitiatives initiatives, FormCommands commands, Commands runner) {
         this.acts = acts;
         this.initiatives = initiatives;
-        this.record = record;
         this.commands = commands;
         this.runner = runner;
     }
@@ -49,7 +47,8 @@ class DemoPublication {
     }
 
     private void spoken(String initiative, Spoken it) {
-        record.submitted(
+        commands.submit(
+                RecordCommunication.class,
                 initiatives.named(initiative),
                 it.data().deepCopy().put("day", it.day().toString()));
     }

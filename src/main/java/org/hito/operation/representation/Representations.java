@@ -51,13 +51,6 @@ class Representations {
         return versions;
     }
 
-    boolean exists(UUID id) {
-        return jdbc.sql("SELECT EXISTS (SELECT 1 FROM operation_representation WHERE id = ?)")
-                .param(id)
-                .query(Boolean.class)
-                .single();
-    }
-
     /** Of two who change the same version one is told that it has moved on. */
     void add(Representation it) {
         try {
