@@ -54,8 +54,13 @@ class CommandOperations implements GlobalOpenApiCustomizer {
                 .addTagsItem(ApiConventions.tag(definition.type()));
         definition.api().variables().forEach((name, type) ->
                 operation.addParametersItem(new PathParameter().name(name).schema(schema(type, document))));
-        for (String name : route.query()) {
-            operation.addParametersItem(new QueryParameter().name(name).required(false).schema(schema(String.class, document)));
+        for (String declaration : route.query()) {
+            String[] parts = declaration.split("=", 2);
+            Schema<?> text = schema(String.class, document);
+            if (parts.length == 2) {
+                text.setDefault(parts[1]);
+            }
+            operation.addParametersItem(new QueryParameter().name(parts[0]).required(false).schema(text));
         }
         Class<?> body = bodyType(definition);
         if (body != null) {

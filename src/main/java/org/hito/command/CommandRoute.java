@@ -38,7 +38,7 @@ public @interface CommandRoute {
     /** Whether an API call may omit the body. The input then has only null components. */
     boolean optionalBody() default false;
 
-    /** Optional query parameters of the API route, which the {@link SubjectLoader} reads. */
+    /** Optional query parameters of the API route, which the {@link SubjectLoader} reads. {@code name=value} documents a default. */
     String[] query() default {};
 
     /** The entry in the subject's {@code may} list. Entries are sorted by {@code @Order}. */
