@@ -3,9 +3,6 @@ package org.hito.admin;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
@@ -15,7 +12,6 @@ import org.hito.workflow.engine.StuckJobs;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
 /** Steps that the process has given up, for administrators; auditors may read. */
 @Component
@@ -24,14 +20,12 @@ public class Incidents {
     private final StuckJobs jobs;
     private final Models models;
     private final People people;
-    private final Trail trail;
     private final MessageSource texts;
 
-    Incidents(StuckJobs jobs, Models models, People people, Trail trail, MessageSource texts) {
+    Incidents(StuckJobs jobs, Models models, People people, MessageSource texts) {
         this.jobs = jobs;
         this.models = models;
         this.people = people;
-        this.trail = trail;
         this.texts = texts;
     }
 
@@ -55,13 +49,6 @@ public class Incidents {
                         it.since(),
                         words(it.reason(), language)))
                 .toList();
-    }
-
-    @Transactional
-    public void retry(String id) {
-        people.require(Role.ADMINISTRATOR);
-        jobs.retry(id);
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, "upkeep.retried").with("job", id));
     }
 
     /** Refusals of our own are keys of sentences, whatever else failed speaks for itself. */

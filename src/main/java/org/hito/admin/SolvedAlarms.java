@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
-import org.hito.audit.Trail;
 import org.hito.audit.TrailAlarm;
 import org.hito.audit.TrailEntry;
 import org.hito.audit.record.EarlierFacts;
@@ -17,9 +16,9 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Alarms about histories that are right again, for administrators and auditors, as {@code @solvedAlarms}. They stay on record for good;
@@ -29,7 +28,7 @@ import org.springframework.transaction.annotation.Transactional;
 public class SolvedAlarms implements EarlierFacts {
 
     private static final int FEW = 3;
-    private static final String PUT_AWAY = "upkeep.alarms-put-away";
+    static final String PUT_AWAY = "upkeep.alarms-put-away";
     private static final String PUT_AWAY_BEFORE = "upkeep.alarms-had-been-put-away";
     private static final String PERSON = "person";
     private static final String UNTIL = "until";
@@ -38,14 +37,12 @@ public class SolvedAlarms implements EarlierFacts {
     private final SearchCheck search;
     private final People people;
     private final JdbcClient jdbc;
-    private final Trail trail;
 
-    SolvedAlarms(Checkpoints checkpoints, SearchCheck search, People people, JdbcClient jdbc, Trail trail) {
+    SolvedAlarms(Checkpoints checkpoints, SearchCheck search, People people, JdbcClient jdbc) {
         this.checkpoints = checkpoints;
         this.search = search;
         this.people = people;
         this.jdbc = jdbc;
-        this.trail = trail;
     }
 
     /** All of them, the last that was solved first. */
@@ -82,13 +79,6 @@ public class SolvedAlarms implements EarlierFacts {
         return solvedSince(until).stream().limit(FEW).toList();
     }
 
-    /** Those that are solved by now, for the acting person alone. It is on record: whoever has the database could hide one by a table. */
-    @Transactional
-    public void putAway() {
-        reader();
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, PUT_AWAY));
-    }
-
     /** Up to when each person had put them away while a table told of it. */
     @Override
     public List<TrailEntry> entries() {
@@ -111,11 +101,13 @@ public class SolvedAlarms implements EarlierFacts {
                 .toList();
     }
 
+    Permission permission() {
+        PersonView user = people.current();
+        return Permission.granted().unless(!user.has(Role.ADMINISTRATOR) && !user.has(Role.AUDITOR), () -> new NotAllowed("problem.administrators-only"));
+    }
+
     private PersonView reader() {
-        PersonView reader = people.current();
-        if (!reader.has(Role.ADMINISTRATOR) && !reader.has(Role.AUDITOR)) {
-            throw new NotAllowed("problem.administrators-only");
-        }
-        return reader;
+        permission().require();
+        return people.current();
     }
 }

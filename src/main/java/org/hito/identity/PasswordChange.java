@@ -25,7 +25,6 @@ public class PasswordChange {
     private final JdbcClient jdbc;
     private final PasswordEncoder passwords;
     private final PersonRules rules;
-    private final Rights rights;
     private final SignInThrottle throttle;
     private final OpenSessions sessions;
     private final Tokens tokens;
@@ -35,25 +34,11 @@ public class PasswordChange {
     private final Clock clock;
     private final TransactionTemplate transaction;
 
-    PasswordChange(
-            PersonRepository people,
-            JdbcClient jdbc,
-            PasswordEncoder passwords,
-            PersonRules rules,
-            Rights rights,
-            SignInThrottle throttle,
-            OpenSessions sessions,
-            Tokens tokens,
-            Trail trail,
-            CurrentActor currentActor,
-            IdentitySettings settings,
-            Clock clock,
-            TransactionTemplate transaction) {
+    PasswordChange(PersonRepository people, JdbcClient jdbc, PasswordEncoder passwords, PersonRules rules, SignInThrottle throttle, OpenSessions sessions, Tokens tokens, Trail trail, CurrentActor currentActor, IdentitySettings settings, Clock clock, TransactionTemplate transaction) {
         this.people = people;
         this.jdbc = jdbc;
         this.passwords = passwords;
         this.rules = rules;
-        this.rights = rights;
         this.throttle = throttle;
         this.sessions = sessions;
         this.tokens = tokens;
@@ -74,7 +59,7 @@ public class PasswordChange {
     }
 
     /** @param session id of the session that stays open, or null */
-    public void own(String current, String fresh, @Nullable String session) {
+    void own(String current, String fresh, @Nullable String session) {
         Person person = person(currentActor.person());
         throttle.enter(person.username, "own password");
         String hash = person.passwordHash;
@@ -86,16 +71,10 @@ public class PasswordChange {
         set(person, fresh, session, "identity.password-changed");
     }
 
-    public void byAdministrator(UUID id, String fresh) {
-        rights.administrator();
+    void byAdministrator(UUID id, String fresh) {
         Person person = person(id);
         rules.check().password("password", fresh, person.username).enforce();
         set(person, fresh, null, "identity.password-set");
-    }
-
-    public Link makeLink(UUID id) {
-        rights.administrator();
-        return link(id);
     }
 
     /** For whoever has judged who may. */

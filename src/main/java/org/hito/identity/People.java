@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 
 /** The people, for other modules. */
 public interface People {
@@ -29,11 +30,16 @@ public interface People {
     /** The person that is acting; refuses where nobody is signed in. */
     PersonView current();
 
-    /** The acting person, refused unless it has the role. */
+    /** Granted if the current user has the role. */
+    default Permission permission(Role role) {
+        return Permission.granted().unless(!current().has(role), () -> new NotAllowed("problem.role-needed." + role.name()));
+    }
+
+    /** The current user, who must have the role. */
     default PersonView require(Role role) {
         PersonView person = current();
         if (!person.has(role)) {
-            throw new NotAllowed("problem.role-needed." + role.name());
+            permission(role).require();
         }
         return person;
     }

@@ -16,6 +16,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.platform.Cursor;
+import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.PastMoment;
@@ -49,28 +50,21 @@ public class PeopleDirectory {
     private static final Pattern NO_WORD = Pattern.compile("[^\\p{L}\\p{N}]+");
 
     private final JdbcClient jdbc;
-    private final Rights rights;
     private final OpenSessions sessions;
     private final Tokens tokens;
     private final ObjectProvider<SeatsOfPerson> seats;
     private final ObjectProvider<FirmNames> firms;
     private final Past past;
+    private final People users;
 
-    PeopleDirectory(
-            JdbcClient jdbc,
-            Rights rights,
-            OpenSessions sessions,
-            Tokens tokens,
-            ObjectProvider<SeatsOfPerson> seats,
-            ObjectProvider<FirmNames> firms,
-            Past past) {
+    PeopleDirectory(JdbcClient jdbc, OpenSessions sessions, Tokens tokens, ObjectProvider<SeatsOfPerson> seats, ObjectProvider<FirmNames> firms, Past past, People users) {
         this.jdbc = jdbc;
-        this.rights = rights;
         this.sessions = sessions;
         this.tokens = tokens;
         this.seats = seats;
         this.firms = firms;
         this.past = past;
+        this.users = users;
     }
 
     @Schema(name = "ListedPerson")
@@ -126,7 +120,7 @@ public class PeopleDirectory {
 
     /** @param text part of a name, username or e-mail, or null */
     public PageOf<Listed> page(@Nullable String text, @Nullable Role role, @Nullable String after, int limit) {
-        rights.reader();
+        requireReader();
         Cursor cursor = Cursor.parse(after, 2);
         List<Row> rows = jdbc.sql(
                         COLUMNS + " WHERE "
@@ -187,7 +181,7 @@ public class PeopleDirectory {
     }
 
     public Detail detail(UUID id) {
-        rights.reader();
+        requireReader();
         return past.there("person_access", "person", id, () -> known(id));
     }
 
@@ -209,11 +203,18 @@ public class PeopleDirectory {
 
     /** Whoever holds none is left out. */
     public Map<UUID, List<SeatsOfPerson.HeldSeat>> seatsOf(List<Listed> people) {
-        rights.reader();
+        requireReader();
         Map<UUID, List<SeatsOfPerson.HeldSeat>> held = new HashMap<>();
         seats.forEach(
                 it -> held.putAll(it.seatsThen(people.stream().map(Listed::id).toList())));
         return held;
+    }
+
+    private void requireReader() {
+        PersonView user = users.current();
+        if (!user.has(Role.AUDITOR) && !user.has(Role.ADMINISTRATOR)) {
+            throw new NotAllowed("problem.administrators-only");
+        }
     }
 
     private static Listed listed(ResultSet row, int n) throws SQLException {

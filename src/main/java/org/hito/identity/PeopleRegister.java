@@ -18,14 +18,13 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The administrator adds people, gives and takes roles, lets in and shuts out. */
+/** Creates and changes accounts. The calling command checks the permission. */
 @Component
 public class PeopleRegister {
 
     private final PersonRepository people;
     private final JdbcClient jdbc;
     private final PersonRules rules;
-    private final Rights rights;
     private final OpenSessions sessions;
     private final Tokens tokens;
     private final PersonOfRequest request;
@@ -36,24 +35,10 @@ public class PeopleRegister {
     private final FirmOfPerson firms;
     private final ObjectProvider<SeatsOfPerson> seats;
 
-    PeopleRegister(
-            PersonRepository people,
-            JdbcClient jdbc,
-            PersonRules rules,
-            Rights rights,
-            OpenSessions sessions,
-            Tokens tokens,
-            PersonOfRequest request,
-            Trail trail,
-            Clock clock,
-            DemoProfile demo,
-            ApplicationEventPublisher events,
-            FirmOfPerson firms,
-            ObjectProvider<SeatsOfPerson> seats) {
+    PeopleRegister(PersonRepository people, JdbcClient jdbc, PersonRules rules, OpenSessions sessions, Tokens tokens, PersonOfRequest request, Trail trail, Clock clock, DemoProfile demo, ApplicationEventPublisher events, FirmOfPerson firms, ObjectProvider<SeatsOfPerson> seats) {
         this.people = people;
         this.jdbc = jdbc;
         this.rules = rules;
-        this.rights = rights;
         this.sessions = sessions;
         this.tokens = tokens;
         this.request = request;
@@ -88,7 +73,6 @@ public class PeopleRegister {
     /** The person has no password yet and comes in by a link; who is added to the demonstration belongs to it. */
     @Transactional
     public UUID add(NewPerson asked) {
-        rights.administrator();
         String username = asked.username.strip().toLowerCase(Locale.ROOT);
         String email = blankToNull(asked.email);
         PersonRules.Check check = rules.check()
@@ -122,7 +106,6 @@ public class PeopleRegister {
 
     @Transactional
     public void change(UUID id, Change asked) {
-        rights.administrator();
         Person person = people.findById(id)
                 .orElseThrow(() -> new NotFound("problem.person-not-found"))
                 .orRefuse();
@@ -154,13 +137,6 @@ public class PeopleRegister {
             sessions.endAll(person.username);
         }
         request.forget(id);
-    }
-
-    @Transactional
-    public void endSessions(UUID id) {
-        rights.administrator();
-        Person person = people.findById(id).orElseThrow(() -> new NotFound("problem.person-not-found"));
-        trail.record(entry("identity.sessions-ended", person).with("sessions", sessions.endAll(person.username)));
     }
 
     private void changeData(Person person, Change asked, PersonRules.Check check) {

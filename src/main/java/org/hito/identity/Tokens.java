@@ -32,17 +32,8 @@ public class Tokens {
     private final Clock clock;
     private final Trail trail;
     private final CurrentActor currentActor;
-    private final Rights rights;
 
-    Tokens(
-            JdbcClient jdbc,
-            PeopleQueries people,
-            PersonOfRequest request,
-            IdentitySettings settings,
-            Clock clock,
-            Trail trail,
-            CurrentActor currentActor,
-            Rights rights) {
+    Tokens(JdbcClient jdbc, PeopleQueries people, PersonOfRequest request, IdentitySettings settings, Clock clock, Trail trail, CurrentActor currentActor) {
         this.jdbc = jdbc;
         this.people = people;
         this.request = request;
@@ -50,7 +41,6 @@ public class Tokens {
         this.clock = clock;
         this.trail = trail;
         this.currentActor = currentActor;
-        this.rights = rights;
     }
 
     public record Made(UUID id, String token, Instant expiresAt) {}
@@ -98,15 +88,7 @@ public class Tokens {
                 .list();
     }
 
-    /** Somebody else's. */
-    @Transactional
-    public void revokeAsAdministrator(UUID person, UUID token) {
-        rights.administrator();
-        revoke(person, token);
-    }
-
-    @Transactional
-    public void revoke(UUID person, UUID token) {
+    void revoke(UUID person, UUID token) {
         int revoked = jdbc.sql("DELETE FROM access_token WHERE id = :id AND person = :person")
                 .param("id", token)
                 .param("person", person)

@@ -1,15 +1,11 @@
 package org.hito.notification;
 
 import java.sql.Timestamp;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
@@ -17,14 +13,11 @@ import org.hito.platform.Cursor;
 import org.hito.platform.Figure;
 import org.hito.platform.Figures;
 import org.hito.platform.NotAllowed;
-import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
-import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
 /** How sending stands, for administrators; auditors may read. What is written in a mail is for its reader alone. */
 @Component
@@ -32,30 +25,16 @@ public class MailQueue implements Figures {
 
     private final JdbcClient jdbc;
     private final MailTable mails;
-    private final OutboxTable outbox;
     private final People people;
-    private final Trail trail;
     private final NotificationSettings settings;
     private final @Nullable MailDoor door;
-    private final Clock clock;
 
-    MailQueue(
-            JdbcClient jdbc,
-            MailTable mails,
-            OutboxTable outbox,
-            People people,
-            Trail trail,
-            NotificationSettings settings,
-            ObjectProvider<MailDoor> door,
-            Clock clock) {
+    MailQueue(JdbcClient jdbc, MailTable mails, People people, NotificationSettings settings, ObjectProvider<MailDoor> door) {
         this.jdbc = jdbc;
         this.mails = mails;
-        this.outbox = outbox;
         this.people = people;
-        this.trail = trail;
         this.settings = settings;
         this.door = door.getIfAvailable();
-        this.clock = clock;
     }
 
     /**
@@ -154,29 +133,6 @@ public class MailQueue implements Figures {
         return page.map(it -> line(it, readers));
     }
 
-    @Transactional
-    public QueuedMail retry(UUID id) {
-        people.require(Role.ADMINISTRATOR);
-        Mail mail = mails.find(id).orElseThrow(() -> new NotFound("problem.mail-not-found"));
-        if (mail.state() == Mail.State.SENT) {
-            throw StateMoved.slip("problem.mail-sent");
-        }
-        mails.retry(id, clock.instant());
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, "notification.retried")
-                .with("mail", id.toString()));
-        return line(mails.find(id).orElse(mail), people.all(readers(List.of(mail))));
-    }
-
-    /** All that have failed; how many that are. */
-    @Transactional
-    public int retryAll() {
-        people.require(Role.ADMINISTRATOR);
-        int again = mails.retry(null, clock.instant()) + outbox.retry(clock.instant());
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, "notification.all-retried")
-                .with("count", again));
-        return again;
-    }
-
     private static List<UUID> readers(List<Mail> mails) {
         return mails.stream().flatMap(it -> Stream.ofNullable(it.person())).toList();
     }
@@ -186,6 +142,10 @@ public class MailQueue implements Figures {
         if (!person.has(Role.ADMINISTRATOR) && !person.has(Role.AUDITOR)) {
             throw new NotAllowed("problem.administrators-only");
         }
+    }
+
+    QueuedMail line(Mail mail) {
+        return line(mail, people.all(readers(List.of(mail))));
     }
 
     private static QueuedMail line(Mail mail, Map<UUID, PersonView> readers) {

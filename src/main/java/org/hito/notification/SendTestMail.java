@@ -12,6 +12,10 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
 import org.hito.identity.Addressee;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -20,16 +24,23 @@ import org.hito.notification.Letters.Letter;
 import org.hito.notification.smtp.FailureReason;
 import org.hito.notification.smtp.SendFailed;
 import org.hito.platform.BadInput;
+import org.hito.platform.Permission;
 import org.hito.platform.web.Phrases;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Lets an administrator check the mail settings. The test mail bypasses the queue: it is sent at once and never retried. */
-@Component
-public class SendTestMail {
+@CommandRoute(
+        name = "send-test-mail",
+        summary = "Send a test mail; the status is 200 even if it was not sent, and the result explains why",
+        page = "/mail-queue/test",
+        operation = "mailQueue_sendTestMail",
+        optionalBody = true,
+        customPage = true,
+        transactional = false)
+public class SendTestMail implements InputCommand<None, SendTestMail.TestMailRequest, SendTestMail.TestMailResult> {
 
     private static final String KIND = "TEST";
     private static final int LONGEST_ADDRESS = 254;
@@ -75,8 +86,17 @@ public class SendTestMail {
     }
 
     /** @param to the recipient; null or blank for the administrator's own address */
-    public TestMailResult execute(@Nullable String to) {
-        PersonView administrator = people.require(Role.ADMINISTRATOR);
+    public record TestMailRequest(@Nullable String to) {}
+
+    @Override
+    public Permission permission(None none) {
+        return people.permission(Role.ADMINISTRATOR);
+    }
+
+    @Override
+    public TestMailResult execute(None none, TestMailRequest input, InputCheck check) {
+        PersonView administrator = people.current();
+        String to = input.to;
         String address = to == null || to.isBlank() ? ownAddress().orElse("") : to.strip();
         if (!isOneAddress(address)) {
             throw new BadInput("problem.test-mail-address");

@@ -18,6 +18,7 @@ import org.hito.audit.Trail;
 import org.hito.audit.TrailAlarm;
 import org.hito.audit.TrailVerifier.Flaw;
 import org.hito.audit.record.SearchCheck;
+import org.hito.command.None;
 import org.hito.identity.People;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -68,12 +69,12 @@ class SolvedAlarmsIT {
         found.add(alarm(9, null));
         Checkpoints checkpoints = mock(Checkpoints.class);
         when(checkpoints.alarms()).thenReturn(found);
-        SolvedAlarms alarms = new SolvedAlarms(checkpoints, mock(SearchCheck.class), people, jdbc, trail);
+        SolvedAlarms alarms = new SolvedAlarms(checkpoints, mock(SearchCheck.class), people, jdbc);
         UUID auditor = community.person("auditor", "AUDITOR");
 
         community.run(auditor, () -> {
             assertThat(alarms.latest()).extracting(TrailAlarm::seq).containsExactly(4L, 3L, 2L);
-            transaction.executeWithoutResult(status -> alarms.putAway());
+            transaction.executeWithoutResult(status -> new DismissSolvedAlarms(alarms, trail).execute(None.NONE));
             assertThat(alarms.latest()).isEmpty();
             assertThat(alarms.all()).hasSize(5);
         });
@@ -92,7 +93,7 @@ class SolvedAlarmsIT {
         Checkpoints checkpoints = mock(Checkpoints.class);
         when(checkpoints.alarms())
                 .thenReturn(List.of(alarm(1, now.minus(Duration.ofDays(2))), alarm(2, now.plus(Duration.ofDays(1)))));
-        SolvedAlarms alarms = new SolvedAlarms(checkpoints, mock(SearchCheck.class), people, jdbc, trail);
+        SolvedAlarms alarms = new SolvedAlarms(checkpoints, mock(SearchCheck.class), people, jdbc);
         UUID auditor = community.person("auditor", "AUDITOR");
         jdbc.sql("INSERT INTO upkeep_alarms_put_away (person, until) VALUES (?, ?)")
                 .params(auditor, java.sql.Timestamp.from(now))

@@ -8,11 +8,13 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.admin.retention.ErasePerson;
 import org.hito.admin.retention.Ground;
-import org.hito.admin.retention.PersonErasure;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.creation.phase.CreationScene;
 import org.hito.identity.PeopleRegister.Change;
 import org.hito.identity.PeopleRegister.NewPerson;
@@ -41,7 +43,7 @@ class PersonRecordsTest {
     PeopleRegister register;
 
     @Autowired
-    PersonErasure erasure;
+    Commands runner;
 
     @Autowired
     CreationScene scene;
@@ -102,7 +104,7 @@ class PersonRecordsTest {
     void nothing_differs_once_somebody_was_erased() {
         List<UUID> people = List.of(added("Rosa"), added("Luz Elena " + mark), added("Luz Elena " + mark + " Gómez"));
         change(people.get(0), new Change(null, null, Set.of(Role.AUDITOR), null, null));
-        people.subList(0, 2).forEach(it -> community.run(admin, () -> erasure.erase(it, Ground.REQUEST)));
+        people.subList(0, 2).forEach(it -> community.run(admin, () -> runner.run(ErasePerson.class, Target.of(it), new ErasePerson.Reason(Ground.REQUEST.name()))));
         assertThat(people).isNotEmpty().allSatisfy(it -> assertThat(differences(it))
                 .isEmpty());
         assertThat(roles(people.get(0))).isEmpty();
@@ -127,7 +129,7 @@ class PersonRecordsTest {
                 .query(String.class)
                 .single();
         change(person, new Change(null, null, null, null, firm));
-        community.run(admin, () -> erasure.erase(person, Ground.REQUEST));
+        community.run(admin, () -> runner.run(ErasePerson.class, Target.of(person), new ErasePerson.Reason(Ground.REQUEST.name())));
         assertThat(differences(person)).isEmpty();
         assertThat(jdbc.sql(
                                 "SELECT event FROM audit_entry JOIN audit_value v USING (stream, seq) WHERE position(? IN v.data) > 0")

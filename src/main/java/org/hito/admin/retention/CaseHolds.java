@@ -9,7 +9,6 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
-import org.hito.identity.Role;
 import org.hito.platform.BadInput;
 import org.hito.platform.NotFound;
 import org.hito.platform.Rows;
@@ -18,9 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
-/** Administrators set and lift them, each time with a reason. */
+/** Stores retention holds, which stop erasure while a case is open. The calling command checks the permission. */
 @Component
 public class CaseHolds {
 
@@ -64,9 +62,8 @@ public class CaseHolds {
     }
 
     /** @param about a person or contact, or null for everything */
-    @Transactional
     public UUID set(@Nullable UUID about, String grounds) {
-        UUID by = people.require(Role.ADMINISTRATOR).id();
+        UUID by = people.current().id();
         if (about != null && known.stream().allMatch(it -> it.find(about).isEmpty())) {
             throw new NotFound("problem.person-not-found");
         }
@@ -87,9 +84,8 @@ public class CaseHolds {
         return id;
     }
 
-    @Transactional
     public void lift(UUID id, String grounds) {
-        UUID by = people.require(Role.ADMINISTRATOR).id();
+        UUID by = people.current().id();
         Instant now = clock.instant();
         int lifted = jdbc.sql(
                         "UPDATE keeping_hold SET lifted_by = ?, lifted_at = ?, lifted_for = ? WHERE id = ? AND lifted_at IS NULL")

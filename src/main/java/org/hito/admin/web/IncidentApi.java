@@ -3,12 +3,8 @@ package org.hito.admin.web;
 import java.util.List;
 import java.util.Locale;
 import org.hito.admin.Incidents;
-import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Steps that the process has given up, for administrators; auditors may read. */
@@ -25,11 +21,5 @@ class IncidentApi {
     @GetMapping
     List<Incidents.Incident> all(Locale language) {
         return incidents.all(language);
-    }
-
-    @PostMapping("/{id}/retry")
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    void retry(@PathVariable String id) {
-        incidents.retry(id);
     }
 }

@@ -1,17 +1,15 @@
 package org.hito.admin.web;
 
+import java.util.List;
 import java.util.Locale;
 import org.hito.admin.Incidents;
-import org.hito.identity.People;
-import org.hito.identity.Role;
+import org.hito.admin.RetryIncident;
+import org.hito.command.Commands;
 import org.hito.platform.database.DiskRoom;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** Steps that the process has given up. */
 @Controller
@@ -21,33 +19,27 @@ class IncidentPages {
     private static final String PAGE = "redirect:/incidents";
 
     private final Incidents incidents;
-    private final People people;
     private final DiskRoom room;
+    private final Commands commands;
 
-    IncidentPages(Incidents incidents, People people, DiskRoom room) {
+    IncidentPages(Incidents incidents, DiskRoom room, Commands commands) {
         this.room = room;
         this.incidents = incidents;
-        this.people = people;
+        this.commands = commands;
     }
 
     @GetMapping
     String show(Locale language, Model model) {
-        model.addAttribute("incidents", incidents.all(language));
+        List<Incidents.Incident> all = incidents.all(language);
+        model.addAttribute("incidents", all);
         model.addAttribute("room", room);
-        model.addAttribute("mayRetry", people.current().has(Role.ADMINISTRATOR));
+        model.addAttribute("mayRetry", all.stream().anyMatch(it -> commands.permits(RetryIncident.class, it.id())));
         return "upkeep/incidents";
     }
 
     /** Whoever reloads the answer to a form comes back here. */
     @GetMapping("/{id}/retry")
     String back() {
-        return PAGE;
-    }
-
-    @PostMapping("/{id}/retry")
-    String retry(@PathVariable String id, RedirectAttributes redirect) {
-        incidents.retry(id);
-        redirect.addFlashAttribute("notice", "upkeep.incidents.retried");
         return PAGE;
     }
 }

@@ -10,12 +10,9 @@ import org.hito.admin.SolvedAlarms;
 import org.hito.audit.TrailAlarm;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Alarms about histories that are right again, and those that still stand where they are asked for, for administrators and auditors. */
@@ -55,12 +52,6 @@ class SolvedAlarmApi {
                         state == Asked.STANDING ? Stream.of() : alarms.all().stream())
                 .map(this::json)
                 .toList();
-    }
-
-    @PostMapping("/put-away")
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    void putAway() {
-        alarms.putAway();
     }
 
     private AlarmJson json(TrailAlarm alarm) {

@@ -5,7 +5,6 @@ import org.hito.admin.SolvedAlarms;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 
 /** All alarms on one page, those that stand before the solved ones; the start page has the last of these, until their reader puts them away. */
@@ -25,11 +24,5 @@ class SolvedAlarmPages {
                 "alarms",
                 Stream.concat(alarms.standing().stream(), alarms.all().stream()).toList());
         return "upkeep/solved-alarms";
-    }
-
-    @PostMapping("/put-away")
-    String putAway() {
-        alarms.putAway();
-        return "redirect:/";
     }
 }

@@ -4,6 +4,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
@@ -15,7 +17,7 @@ import org.springframework.stereotype.Component;
 
 /** Findings for auditors, who read all of them, and for whoever answers one or did so once. For others they do not exist. */
 @Component
-public class Findings {
+public class Findings implements SubjectLoader<Finding> {
 
     private final FindingTable table;
     private final People people;
@@ -35,6 +37,16 @@ public class Findings {
 
     public Finding get(UUID id) {
         return past.there("finding", id, () -> known(id));
+    }
+
+    @Override
+    public Finding find(Target target) {
+        return get(target.id("problem.finding-not-found"));
+    }
+
+    @Override
+    public String page(Finding finding) {
+        return "/findings/" + finding.id();
     }
 
     private Finding known(UUID id) {

@@ -1,38 +1,47 @@
 package org.hito.assurance.finding;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.assurance.finding.Finding.Status;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
 import org.hito.form.FieldError;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.hito.workflow.task.Act;
-import org.hito.workflow.task.FormSubmission;
 import org.hito.workflow.task.InboxTasks;
 import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
-/** An auditor gives a finding that waits for an answer to somebody else: people leave before they have answered. */
-@Component
-public class HandOnFinding {
+/** Reassigns an unanswered finding, for example because its owner has left. */
+@CommandRoute(
+        name = "hand-on-finding",
+        summary = "Reassign an unanswered finding",
+        page = "/findings/{id}/owner",
+        operation = "finding_handOn",
+        notice = "finding.handed-on")
+public class HandOnFinding implements InputCommand<Finding, HandOnFinding.NewOwner, Finding>, SubjectLoader<Finding> {
 
     private static final String OWNER = "owner";
     private static final String ANSWER = "UserTask_AnswerFinding";
+
+    /** @param due the default is the current due date or, if that has passed, that of a new finding */
+    public record NewOwner(@Nullable String owner, @Schema(format = "date") @Nullable String due) {}
 
     private final Findings findings;
     private final FindingTable table;
@@ -40,85 +49,76 @@ public class HandOnFinding {
     private final InboxTasks tasks;
     private final Notices notices;
     private final ApplicationEventPublisher events;
-    private final FormSubmission submission;
     private final People people;
     private final CurrentActor currentActor;
     private final CommunityCalendar calendar;
     private final Clock clock;
 
-    HandOnFinding(
-            Findings findings,
-            FindingTable table,
-            FindingTrail trail,
-            InboxTasks tasks,
-            Notices notices,
-            ApplicationEventPublisher events,
-            FormSubmission submission,
-            People people,
-            CurrentActor currentActor,
-            CommunityCalendar calendar,
-            Clock clock) {
+    HandOnFinding(Findings findings, FindingTable table, FindingTrail trail, InboxTasks tasks, Notices notices, ApplicationEventPublisher events, People people, CurrentActor currentActor, CommunityCalendar calendar, Clock clock) {
         this.findings = findings;
         this.table = table;
         this.trail = trail;
         this.tasks = tasks;
         this.notices = notices;
         this.events = events;
-        this.submission = submission;
         this.people = people;
         this.currentActor = currentActor;
         this.calendar = calendar;
         this.clock = clock;
     }
 
+    @Override
+    public Finding find(Target target) {
+        return findings.find(target);
+    }
+
+    @Override
+    public Finding lock(Target target) {
+        table.lock(target.id("problem.finding-not-found"));
+        return find(target);
+    }
+
+    @Override
+    public String page(Finding finding) {
+        return findings.page(finding);
+    }
+
+    @Override
     public Permission permission(Finding finding) {
-        return Permission.granted()
-                .unless(
-                        !people.current().has(Role.AUDITOR),
-                        () -> new NotAllowed("problem.role-needed." + Role.AUDITOR.name()))
+        return people.permission(Role.AUDITOR)
                 .unless(finding.status() == Status.CLOSED, () -> new StateMoved("problem.finding-closed"))
                 .unless(finding.status() == Status.ANSWERED, () -> new StateMoved("problem.finding-answered"));
     }
 
-    /** Whom it can be given to. */
+    /** The possible new owners. */
     public List<PersonView> others(Finding finding) {
         return findings.answering().stream()
                 .filter(it -> !it.id().equals(finding.owner()))
                 .toList();
     }
 
-    /** The day that is left to whoever gets it; where that is over, as many days as for a new one. */
+    /** The default due date: the current one or, if that has passed, that of a new finding. */
     public LocalDate due(Finding finding) {
         return calendar.past(finding.due()) ? calendar.today().plusDays(WriteFinding.DAYS) : finding.due();
     }
 
-    /** @param due until when it is answered, or null for {@link #due(Finding)} */
-    @Transactional
-    public Finding execute(UUID id, @Nullable String owner, @Nullable String due) {
-        table.lock(id);
-        Finding before = findings.get(id);
-        permission(before).require();
-        Act act = submission.act("hand-on-finding", null);
-        PersonView next = others(before).stream()
-                .filter(it -> it.id().toString().equals(owner))
-                .findFirst()
-                .orElse(null);
-        act.between(
-                Set.of(),
-                () -> next == null
-                        ? List.of(FieldError.of(OWNER, owner == null || owner.isEmpty() ? "required" : "option"))
-                        : List.of());
-        LocalDate until = act.dayIfAny("due", due, calendar);
-        act.refuseIfInvalid();
-        return given(before, Objects.requireNonNull(next).id(), until == null ? due(before) : until);
+    @Override
+    public Finding execute(Finding finding, NewOwner input, InputCheck check) {
+        Optional<PersonView> next = others(finding).stream().filter(it -> it.id().toString().equals(input.owner)).findFirst();
+        if (next.isEmpty()) {
+            check.add(FieldError.of(OWNER, input.owner == null || input.owner.isEmpty() ? "required" : "option"));
+        }
+        LocalDate until = check.optionalDay("due", input.due);
+        check.validate();
+        return reassign(finding, next.orElseThrow().id(), until == null ? due(finding) : until);
     }
 
-    private Finding given(Finding before, UUID owner, LocalDate due) {
+    private Finding reassign(Finding before, UUID owner, LocalDate due) {
         Instant now = clock.instant();
         table.handedOn(before.id(), owner, due, currentActor.person(), now);
         Finding after = findings.get(before.id());
         trail.handedOn(after, now);
-        tell(before, after);
+        notifyPreviousOwner(before, after);
         String key = before.id().toString();
         tasks.due(WriteFinding.PROCESS, key, calendar.endOf(due));
         tasks.openAt(WriteFinding.PROCESS, Set.of(ANSWER)).stream()
@@ -127,8 +127,7 @@ public class HandOnFinding {
         return after;
     }
 
-    /** Whoever had it until now would look for it among their tasks. */
-    private void tell(Finding before, Finding after) {
+    private void notifyPreviousOwner(Finding before, Finding after) {
         boolean stillRead = after.isOf(before.owner());
         notices.put(
                 List.of(Notices.key("person", before.owner())),

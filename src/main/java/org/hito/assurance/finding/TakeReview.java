@@ -4,37 +4,39 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.assurance.finding.Finding.Status;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.InboxTasks;
 import org.hito.workflow.task.Notices;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
-/** Another auditor judges the answer where whoever wrote the finding cannot any more. */
-@Component
-public class TakeReview {
+/** Lets another auditor review the answer to a finding whose author is no longer an auditor. */
+@CommandRoute(
+        name = "take-review",
+        summary = "Take over the review of a finding's answer",
+        page = "/findings/{id}/review",
+        operation = "finding_review",
+        notice = "finding.review-taken")
+public class TakeReview implements ButtonCommand<Finding, Finding> {
 
     private static final String OWNER = "owner";
     private static final String JUDGE = "UserTask_JudgeAnswer";
 
-    private final Findings findings;
     private final FindingTrail trail;
     private final InboxTasks tasks;
     private final People people;
 
-    TakeReview(Findings findings, FindingTrail trail, InboxTasks tasks, People people) {
-        this.findings = findings;
+    TakeReview(FindingTrail trail, InboxTasks tasks, People people) {
         this.trail = trail;
         this.tasks = tasks;
         this.people = people;
     }
 
-    /** Whom an answer goes to: who wrote the finding or, once that person is no auditor any more, all who are. */
+    /** Who reviews an answer: the finding's author or, if that person is no longer an auditor, all auditors. */
     public List<String> judges(Finding finding) {
         List<PersonView> auditors = people.having(Role.AUDITOR);
         return auditors.isEmpty() || judges(finding.writer(), auditors)
@@ -42,23 +44,19 @@ public class TakeReview {
                 : auditors.stream().map(it -> Notices.key(OWNER, it.id())).toList();
     }
 
+    @Override
     public Permission permission(Finding finding) {
-        return Permission.granted()
-                .unless(
-                        !people.current().has(Role.AUDITOR),
-                        () -> new NotAllowed("problem.role-needed." + Role.AUDITOR.name()))
+        return people.permission(Role.AUDITOR)
                 .unless(finding.status() != Status.ANSWERED, () -> new StateMoved("problem.finding-unanswered"))
                 .unless(
                         judges(finding.writer(), people.having(Role.AUDITOR)),
                         () -> new StateMoved("problem.finding-reviewed-by-writer"));
     }
 
-    @Transactional
-    public Finding execute(UUID id) {
-        Finding finding = findings.get(id);
-        permission(finding).require();
+    @Override
+    public Finding execute(Finding finding) {
         tasks.openAt(WriteFinding.PROCESS, Set.of(JUDGE)).stream()
-                .filter(it -> it.businessKey().equals(id.toString()))
+                .filter(it -> it.businessKey().equals(finding.id().toString()))
                 .filter(it -> tasks.address(
                         it, List.of(Notices.key(OWNER, people.current().id()))))
                 .forEach(it -> trail.reviewTaken(finding));

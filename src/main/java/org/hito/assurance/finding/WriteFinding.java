@@ -9,39 +9,49 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.audit.AuditStream;
 import org.hito.audit.History;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.command.Redirect;
+import org.hito.command.Target;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.Permission;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.command.SentForm;
-import org.hito.workflow.task.StartForm;
-import org.hito.workflow.task.StartForms;
+import org.hito.workflow.task.StartFormPage;
 import org.hito.workflow.task.TaskForms;
-import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.http.HttpStatus;
+import org.springframework.ui.Model;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
-/** An auditor writes a finding and names who answers it until when. */
-@Component
-public class WriteFinding implements StartForm {
+/** Records an auditor's finding, with its owner and due date, and starts its process. */
+@CommandRoute(
+        name = "write-finding",
+        summary = "Record a finding",
+        page = "/findings/new",
+        api = "POST /api/findings",
+        operation = "finding_write",
+        status = HttpStatus.CREATED,
+        notice = "finding.written",
+        back = "/findings")
+@CommandForm(title = "finding.write", lead = "finding.write.lead", backLabel = "finding.title")
+public class WriteFinding implements FormCommand<None, Finding> {
 
     static final String PROCESS = "audit-finding";
 
-    private static final String FORM = "write-finding";
-
-    /** To answer in (ours); whoever writes may name another day. */
+    /** The default number of days for the answer. */
     static final int DAYS = 15;
 
     private static final Pattern ENTRY = Pattern.compile("([a-z]+(?::[0-9a-f-]{36})?)/([0-9]{1,18})");
 
-    private final StartForms forms;
     private final FindingTable table;
     private final FindingTrail trail;
     private final History history;
@@ -52,18 +62,7 @@ public class WriteFinding implements StartForm {
     private final JsonMapper json;
     private final Clock clock;
 
-    WriteFinding(
-            StartForms forms,
-            FindingTable table,
-            FindingTrail trail,
-            History history,
-            Processes processes,
-            People people,
-            CurrentActor currentActor,
-            CommunityCalendar calendar,
-            JsonMapper json,
-            Clock clock) {
-        this.forms = forms;
+    WriteFinding(FindingTable table, FindingTrail trail, History history, Processes processes, People people, CurrentActor currentActor, CommunityCalendar calendar, JsonMapper json, Clock clock) {
         this.table = table;
         this.trail = trail;
         this.history = history;
@@ -76,13 +75,12 @@ public class WriteFinding implements StartForm {
     }
 
     @Override
-    public String formId() {
-        return FORM;
+    public Permission permission(None none) {
+        return people.permission(Role.AUDITOR);
     }
 
     @Override
-    public FormPrefill prefill(@Nullable UUID about) {
-        people.require(Role.AUDITOR);
+    public FormPrefill prefill(None none) {
         List<FormOption> owners = Findings.answering(people).stream()
                 .map(it -> new FormOption(it.id().toString(), it.displayName()))
                 .toList();
@@ -92,25 +90,22 @@ public class WriteFinding implements StartForm {
                 Map.of("people", owners));
     }
 
-    /** @param entry of the trail that it is about, or null */
-    public TaskForms.Handed handed(@Nullable String entry) {
-        TaskForms.Handed handed = forms.handed(FORM, null);
-        return entry == null || entry.isBlank()
-                ? handed
-                : handed.about(entry, handed.initial().deepCopy().put("entry", entry));
+    /** The link may name the audit entry that the finding is about. */
+    @Override
+    public TaskForms.Handed preselect(TaskForms.Handed form, None none, Target target) {
+        String entry = target.parameter("entry");
+        return entry == null || entry.isBlank() ? form : form.about(entry, form.initial().deepCopy().put("entry", entry));
     }
 
-    /** What a client sent, which may hold the data of the form and nothing else. */
-    @Transactional
-    public Finding submitted(SentForm sent) {
-        handed(null);
-        return submitted(forms.data(FORM, sent));
+    @Override
+    public StartFormPage.Around layout(StartFormPage.Around standard, None none, Model model) {
+        model.addAttribute("entryField", "entry");
+        return standard;
     }
 
-    @Transactional
-    public Finding submitted(ObjectNode sent) {
-        WriteFindingForm form = forms.accept(handed(null), sent, null, WriteFindingForm.class, this::wrong)
-                .form();
+    @Override
+    public Finding execute(None none, FormInput input) {
+        WriteFindingForm form = input.validate(WriteFindingForm.class, this::errors);
         Finding made = new Finding(
                 UUID.randomUUID(),
                 table.next(),
@@ -128,7 +123,17 @@ public class WriteFinding implements StartForm {
         return made;
     }
 
-    private List<FieldError> wrong(Answers answers) {
+    @Override
+    public Redirect redirect(None none, Finding finding, Redirect standard) {
+        return standard.to("/findings/" + finding.id());
+    }
+
+    @Override
+    public String location(Finding finding) {
+        return "/api/findings/" + finding.id();
+    }
+
+    private List<FieldError> errors(Answers answers) {
         List<FieldError> errors = new ArrayList<>(answers.notBefore("due", calendar.today()));
         answers.text("entry")
                 .filter(it -> !it.isBlank() && !known(it))

@@ -7,6 +7,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.command.NotACommand;
 import org.hito.document.DocumentView;
 import org.hito.document.ReadDocument;
 import org.hito.document.UploadDocument;
@@ -36,6 +37,7 @@ class DocumentApi {
     }
 
     @PostMapping(path = "/api/documents", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
+    @NotACommand(NotACommand.Reason.UPLOAD)
     @ResponseStatus(HttpStatus.CREATED)
     Uploaded upload(@RequestParam MultipartFile file, @RequestParam String initiative) {
         DocumentView document = upload.stream(

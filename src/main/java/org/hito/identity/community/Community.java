@@ -56,10 +56,6 @@ public class Community {
         return all.stream().map(this::settled).toList();
     }
 
-    public boolean mayChange() {
-        return people.current().has(Role.ADMINISTRATOR);
-    }
-
     /** The last changes, newest first. */
     public List<SettingDecided> changes() {
         reader();

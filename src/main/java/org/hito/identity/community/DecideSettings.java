@@ -12,6 +12,7 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.BadInput;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -51,9 +52,13 @@ public class DecideSettings {
         this.clock = clock;
     }
 
-    @Transactional
-    public Community.Settled decide(String name, @Nullable String value) {
-        UUID by = people.require(Role.ADMINISTRATOR).id();
+    /** Whether the current user may change settings: one at a time, on the settings form, or by uploading a logo. */
+    public Permission permission() {
+        return people.permission(Role.ADMINISTRATOR);
+    }
+
+    Community.Settled decide(String name, @Nullable String value) {
+        UUID by = people.current().id();
         CommunitySetting setting = setting(name);
         put(setting, setting.read(value == null ? "" : value.strip()), by);
         return community.settled(setting);
@@ -72,7 +77,8 @@ public class DecideSettings {
     /** @param known what was refused before it came here, to be told with the rest */
     @Transactional
     public void decide(Map<String, String> sent, Map<String, BadInput> known) {
-        UUID by = people.require(Role.ADMINISTRATOR).id();
+        permission().require();
+        UUID by = people.current().id();
         Map<CommunitySetting, String> read = new LinkedHashMap<>();
         Map<String, BadInput> refused = new LinkedHashMap<>(known);
         sent.forEach((name, value) -> {

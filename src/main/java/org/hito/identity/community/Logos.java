@@ -13,8 +13,6 @@ import java.util.Optional;
 import javax.imageio.ImageIO;
 import javax.imageio.ImageReader;
 import javax.imageio.stream.ImageInputStream;
-import org.hito.identity.People;
-import org.hito.identity.Role;
 import org.hito.platform.BadInput;
 import org.hito.platform.Colour;
 import org.hito.platform.CommunityProfile;
@@ -37,12 +35,10 @@ public class Logos {
 
     private final LogoTable table;
     private final DecideSettings decisions;
-    private final People people;
 
-    Logos(LogoTable table, DecideSettings decisions, People people) {
+    Logos(LogoTable table, DecideSettings decisions) {
         this.table = table;
         this.decisions = decisions;
-        this.people = people;
     }
 
     public Optional<byte[]> find(String name) {
@@ -64,7 +60,7 @@ public class Logos {
     /** @return under which name it can be chosen */
     @Transactional
     public String keep(byte[] picture) {
-        people.require(Role.ADMINISTRATOR);
+        decisions.permission().require();
         BufferedImage logo = smaller(read(picture));
         if (lostOnLight(logo)) {
             throw new BadInput("problem.setting-logo-bright");

@@ -31,7 +31,7 @@ class InvitationRules {
     }
 
     /** A place in a team can only be filled with the role of it. */
-    Set<Role> rolesWith(InvitePerson.NewInvitation asked) {
+    Set<Role> rolesWith(PersonInvitations.NewInvitation asked) {
         return Stream.concat(
                         asked.roles().stream(),
                         vacantSeats().stream()
@@ -40,7 +40,7 @@ class InvitationRules {
                 .collect(Collectors.toSet());
     }
 
-    PersonRules.Check check(InvitePerson.NewInvitation asked) {
+    PersonRules.Check check(PersonInvitations.NewInvitation asked) {
         PersonRules.Check check = rules.check()
                 .displayName(asked.displayName())
                 .email(asked.email().isBlank() ? null : asked.email().strip())

@@ -7,13 +7,12 @@ import org.hito.identity.People;
 import org.hito.identity.PeopleSheets;
 import org.hito.identity.Role;
 import org.hito.platform.BadInput;
-import org.hito.platform.StateMoved;
 import org.hito.platform.TooLarge;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Invites everybody on a list: first it is read and shown, then the invitations go out together. */
+/** Reads a spreadsheet of people and checks each line, before {@link SendInvitationList} invites them. */
 @Component
 public class InviteList {
 
@@ -24,26 +23,15 @@ public class InviteList {
     private final PeopleWords words;
     private final ListTable table;
     private final ListCheck check;
-    private final InvitePerson invite;
     private final People people;
 
-    InviteList(
-            PeopleSheets sheets,
-            PeopleWords words,
-            ListTable table,
-            ListCheck check,
-            InvitePerson invite,
-            People people) {
+    InviteList(PeopleSheets sheets, PeopleWords words, ListTable table, ListCheck check, People people) {
         this.sheets = sheets;
         this.words = words;
         this.table = table;
         this.check = check;
-        this.invite = invite;
         this.people = people;
     }
-
-    /** @param sent with the link where somebody has to hand it over */
-    public record InvitedOfList(String displayName, InvitePerson.Sent sent) {}
 
     /** @param columns what each holds, from the left; null where the headings say it */
     @Transactional
@@ -76,22 +64,6 @@ public class InviteList {
         table.tell(
                 id, told(table.get(id, people.require(Role.ADMINISTRATOR).id()).header(), columns));
         return read(id);
-    }
-
-    /** Those who can be; whoever is wrong on the list stays out until it is brought again. */
-    @Transactional
-    public List<InvitedOfList> send(UUID id, String language) {
-        PeopleList list = read(id);
-        if (list.ready().isEmpty()) {
-            throw StateMoved.slip("problem.people-list-nobody");
-        }
-        table.drop(id);
-        return list.ready().stream()
-                .map(it -> new InvitedOfList(
-                        it.displayName(),
-                        invite.invite(new InvitePerson.NewInvitation(
-                                it.displayName(), it.email(), it.roles(), null, language))))
-                .toList();
     }
 
     /** What the headings say; of two that say the same, the first. */

@@ -1,180 +1,54 @@
 package org.hito.identity.invitation;
 
-import java.time.Clock;
-import java.time.Instant;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
-import org.hito.identity.AccountMail;
-import org.hito.identity.IdentitySettings;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
 import org.hito.identity.People;
-import org.hito.identity.PeopleRegister;
-import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.identity.SeatsToFill;
-import org.hito.identity.SecretToken;
-import org.hito.platform.Cursor;
-import org.hito.platform.NotFound;
-import org.hito.platform.PageOf;
-import org.hito.platform.StateMoved;
+import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.http.HttpStatus;
 
-/**
- * An administrator gives somebody an account with roles, and a seat where it is wanted, and a link by which that person comes in.
- * The link goes by mail; where none leaves, or the person has no address, whoever invites hands it over.
- */
-@Component
-public class InvitePerson {
+/** Invites one person. The response contains the secret link only if it is not sent by mail. */
+@CommandRoute(
+        name = "invite-person",
+        summary = "Invite a person",
+        page = "/invitations",
+        operation = "invitation_invite",
+        status = HttpStatus.CREATED,
+        customPage = true)
+public class InvitePerson implements InputCommand<None, InvitePerson.InvitedPerson, PersonInvitations.Sent> {
 
-    private static final String EVENT = "identity.person-invited";
+    /**
+     * @param seat a vacant seat for the person
+     * @param language of the mail: es or en
+     */
+    public record InvitedPerson(@Nullable String displayName, @Nullable String email, @Nullable Set<Role> roles, @Nullable UUID seat, @Nullable String language) {}
 
-    private final InvitationTable table;
-    private final InvitationRules rules;
-    private final Usernames usernames;
-    private final PeopleRegister register;
+    private final PersonInvitations invitations;
     private final People people;
-    private final ObjectProvider<SeatsToFill> seats;
-    private final AccountMail mail;
-    private final Trail trail;
-    private final IdentitySettings settings;
-    private final Clock clock;
 
-    InvitePerson(
-            InvitationTable table,
-            InvitationRules rules,
-            Usernames usernames,
-            PeopleRegister register,
-            People people,
-            ObjectProvider<SeatsToFill> seats,
-            AccountMail mail,
-            Trail trail,
-            IdentitySettings settings,
-            Clock clock) {
-        this.table = table;
-        this.rules = rules;
-        this.usernames = usernames;
-        this.register = register;
+    InvitePerson(PersonInvitations invitations, People people) {
+        this.invitations = invitations;
         this.people = people;
-        this.seats = seats;
-        this.mail = mail;
-        this.trail = trail;
-        this.settings = settings;
-        this.clock = clock;
     }
 
-    /**
-     * @param seat vacant one that the person takes, or null
-     * @param language of the letter and of those to come, es or en; null for Spanish
-     */
-    public record NewInvitation(
-            String displayName, String email, Set<Role> roles, @Nullable UUID seat, @Nullable String language) {}
-
-    /** @param path of the page where the invitation is taken up, null where a mail tells it */
-    public record Sent(UUID person, String username, @Nullable String path, Instant expiresAt) {}
-
-    /** Whether links go by mail. */
-    public boolean byMail() {
-        return mail.leaves();
+    @Override
+    public Permission permission(None none) {
+        return people.permission(Role.ADMINISTRATOR);
     }
 
-    public List<SeatsToFill.VacantSeat> vacantSeats() {
-        people.require(Role.ADMINISTRATOR);
-        return rules.vacantSeats();
-    }
-
-    /** Newest first. */
-    public PageOf<Invitation> page(@Nullable String after, int limit) {
-        if (!people.current().has(Role.AUDITOR)) {
-            people.require(Role.ADMINISTRATOR);
-        }
-        return PageOf.cut(
-                table.page(Cursor.parse(after, 2), limit + 1), limit, it -> Cursor.of(it.madeAt(), it.person()));
-    }
-
-    @Transactional
-    public Sent invite(NewInvitation asked) {
-        people.require(Role.ADMINISTRATOR);
-        rules.check(asked).enforce();
-        UUID seat = asked.seat();
-        UUID person = register.add(new PeopleRegister.NewPerson(
-                usernames.free(asked.displayName(), asked.email()),
-                asked.displayName(),
-                asked.email(),
-                rules.rolesWith(asked)));
-        if (seat != null) {
-            seats.forEach(it -> it.give(seat, person));
-        }
-        return send(person, asked.email().isBlank(), asked.language());
-    }
-
-    /**
-     * Another link for somebody who has not come in, also after the invitation was withdrawn; the one before works no more.
-     *
-     * @param byHand whether the link is shown instead of sent
-     */
-    @Transactional
-    public Sent again(UUID person, boolean byHand) {
-        people.require(Role.ADMINISTRATOR);
-        Invitation before = open(person);
-        if (before.state() == Invitation.State.WITHDRAWN) {
-            register.change(person, new PeopleRegister.Change(null, null, null, true, null));
-        }
-        return send(person, byHand || before.email() == null, null);
-    }
-
-    /** The link works no more, the account is closed, and the seat that was kept is vacant again. */
-    @Transactional
-    public void withdraw(UUID person) {
-        people.require(Role.ADMINISTRATOR);
-        Invitation invitation = open(person);
-        if (invitation.state() == Invitation.State.WITHDRAWN) {
-            throw StateMoved.slip("problem.invitation-withdrawn");
-        }
-        table.withdrawn(person);
-        seats.forEach(it -> it.vacate(person));
-        trail.record(entry("identity.invitation-withdrawn", invitation.displayName(), person));
-        register.change(person, new PeopleRegister.Change(null, null, null, false, null));
-    }
-
-    private Invitation open(UUID person) {
-        Invitation invitation = table.of(person).orElseThrow(() -> new NotFound("problem.invitation-not-found"));
-        if (!invitation.open()) {
-            throw StateMoved.slip("problem.invitation-taken-up");
-        }
-        return invitation;
-    }
-
-    private Sent send(UUID id, boolean byHand, @Nullable String language) {
-        PersonView person = people.find(id).orElseThrow();
-        PersonView by = people.current();
-        String token = SecretToken.random();
-        Instant expires = clock.instant().plus(settings.invitationLifetime());
-        boolean mailed = mail.leaves() && !byHand;
-        table.put(id, token, by.id(), expires, mailed);
-        trail.record(entry(EVENT, person.displayName(), id).with("until", expires.toString()));
-        String path = "/invitation?token=" + token;
-        if (mailed) {
-            mail.write(
-                    id,
-                    language == null ? null : Locale.forLanguageTag(language),
-                    "identity.invitation.letter",
-                    Map.of("by", by.displayName(), "username", person.username(), "until", expires.toString()),
-                    path);
-        }
-        return new Sent(id, person.username(), mailed ? null : path, expires);
-    }
-
-    private static TrailEntry entry(String event, String name, UUID person) {
-        return TrailEntry.of(AuditStream.SYSTEM, event)
-                .with("person", person.toString())
-                .with("name", name);
+    @Override
+    public PersonInvitations.Sent execute(None none, InvitedPerson input, InputCheck check) {
+        return invitations.invite(new PersonInvitations.NewInvitation(
+                Objects.requireNonNullElse(input.displayName, ""),
+                Objects.requireNonNullElse(input.email, ""),
+                Objects.requireNonNullElse(input.roles, Set.of()),
+                input.seat,
+                input.language));
     }
 }

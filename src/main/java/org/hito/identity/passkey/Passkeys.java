@@ -15,7 +15,6 @@ import org.hito.identity.SecondFactor;
 import org.hito.platform.Actor;
 import org.hito.platform.BadInput;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;
 import org.springframework.beans.factory.ObjectProvider;
@@ -145,21 +144,6 @@ public class Passkeys implements SecondFactor {
         trail.record(entry("identity.passkey-removed", me));
     }
 
-    /** For somebody whose device is lost: by another administrator, on record. */
-    @Transactional
-    public void takeAll(UUID id) {
-        PersonView administrator = people.require(Role.ADMINISTRATOR);
-        PersonView person = people.find(id).orElseThrow(() -> new NotFound("problem.person-not-found"));
-        if (administrator.id().equals(id)) {
-            throw new NotAllowed("problem.passkeys-of-ones-own");
-        }
-        if (!has(id)) {
-            throw new StateMoved("problem.passkeys-none");
-        }
-        table.remove(id, null);
-        trail.record(entry("identity.passkeys-taken", person));
-    }
-
     private void mustBeOffered() {
         if (!offered()) {
             throw new NotFound("problem.not-found");
@@ -174,7 +158,7 @@ public class Passkeys implements SecondFactor {
         return name;
     }
 
-    private static TrailEntry entry(String event, PersonView person) {
+    static TrailEntry entry(String event, PersonView person) {
         return TrailEntry.of(AuditStream.SYSTEM, event)
                 .with("person", person.id().toString())
                 .with("name", person.displayName());

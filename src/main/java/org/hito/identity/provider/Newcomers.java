@@ -22,7 +22,6 @@ import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
 /** Who signed in elsewhere and is nobody here: the administrator sees them, and lets them in or not. */
 @Component
@@ -142,9 +141,7 @@ public class Newcomers {
     }
 
     /** Opens an account for somebody who waits, who signs in as before and is in. */
-    @Transactional
-    public String letIn(UUID id, Set<Role> roles) {
-        people.require(Role.ADMINISTRATOR);
+    String letIn(UUID id, Set<Role> roles) {
         ProvenAccount account = jdbc.sql("SELECT * FROM newcomer WHERE id = :id FOR UPDATE")
                 .param("id", id)
                 .query((row, n) -> new ProvenAccount(
@@ -171,9 +168,7 @@ public class Newcomers {
     }
 
     /** The administrator has seen to it. */
-    @Transactional
-    public void dismiss(UUID id) {
-        people.require(Role.ADMINISTRATOR);
+    void dismiss(UUID id) {
         if (jdbc.sql("DELETE FROM newcomer WHERE id = :id").param("id", id).update() == 0) {
             throw new NotFound("problem.newcomer-not-found");
         }

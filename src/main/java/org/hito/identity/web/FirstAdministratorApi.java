@@ -3,6 +3,7 @@ package org.hito.identity.web;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.command.NotACommand;
 import org.hito.identity.FirstAdministrator;
 import org.hito.identity.PersonView;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Makes the first administrator of an empty database. */
 @RestController
+@NotACommand(NotACommand.Reason.SECRET_LINK)
 class FirstAdministratorApi {
 
     private final FirstAdministrator first;

@@ -2,6 +2,7 @@ package org.hito.identity.web;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import org.hito.command.NotACommand;
 import org.hito.identity.FieldsRefused;
 import org.hito.identity.FirstAdministrator;
 import org.hito.identity.FirstAdministrator.Claim;
@@ -18,6 +19,7 @@ import org.springframework.web.servlet.ModelAndView;
 /** The door of an empty database; it is gone as soon as somebody has come through. */
 @Controller
 @RequestMapping("/first-administrator")
+@NotACommand(NotACommand.Reason.SECRET_LINK)
 class FirstAdministratorPages {
 
     private final FirstAdministrator first;

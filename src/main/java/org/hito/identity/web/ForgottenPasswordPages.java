@@ -3,6 +3,7 @@ package org.hito.identity.web;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Objects;
+import org.hito.command.NotACommand;
 import org.hito.identity.ForgottenPassword;
 import org.hito.identity.OpenToFirms;
 import org.hito.platform.TooMany;
@@ -22,6 +23,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 /** For whoever forgot the password: a link by mail, or whom to ask for one. */
 @Controller
 @OpenToFirms
+@NotACommand(NotACommand.Reason.SIGN_IN)
 class ForgottenPasswordPages {
 
     private final ForgottenPassword forgotten;

@@ -1,12 +1,13 @@
 package org.hito.identity.web;
 
 import jakarta.servlet.http.HttpSession;
-import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.command.NotACommand;
+import org.hito.identity.ChangeOwnPassword;
 import org.hito.identity.FieldsRefused;
 import org.hito.identity.FirmOfPerson;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.OtherWaysIn;
-import org.hito.identity.PasswordChange;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.SeatsOfPerson;
@@ -15,7 +16,6 @@ import org.hito.platform.CurrentActor;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -31,26 +31,19 @@ class MePages {
     private final People people;
     private final CurrentActor currentActor;
     private final Tokens tokens;
-    private final PasswordChange passwords;
     private final ObjectProvider<SeatsOfPerson> seats;
     private final FirmOfPerson firms;
     private final OtherWaysIn others;
+    private final Commands commands;
 
-    MePages(
-            People people,
-            CurrentActor currentActor,
-            Tokens tokens,
-            PasswordChange passwords,
-            ObjectProvider<SeatsOfPerson> seats,
-            FirmOfPerson firms,
-            OtherWaysIn others) {
+    MePages(People people, CurrentActor currentActor, Tokens tokens, ObjectProvider<SeatsOfPerson> seats, FirmOfPerson firms, OtherWaysIn others, Commands commands) {
         this.people = people;
         this.currentActor = currentActor;
         this.tokens = tokens;
-        this.passwords = passwords;
         this.seats = seats;
         this.firms = firms;
         this.others = others;
+        this.commands = commands;
     }
 
     @GetMapping
@@ -71,7 +64,7 @@ class MePages {
             HttpSession session,
             RedirectAttributes redirect) {
         try {
-            passwords.own(current, password, session.getId());
+            commands.run(ChangeOwnPassword.class, ChangeOwnPassword.inSession(session.getId()), new ChangeOwnPassword.Change(current, password));
             redirect.addFlashAttribute("notice", "identity.me.password-changed");
             return new ModelAndView("redirect:/me");
         } catch (FieldsRefused refused) {
@@ -80,16 +73,10 @@ class MePages {
     }
 
     @PostMapping("/tokens")
+    @NotACommand(NotACommand.Reason.SIGN_IN)
     ModelAndView makeToken() {
         String token = tokens.make(currentActor.person()).token();
         return filled(new ModelAndView("identity/me")).addObject("made", token);
-    }
-
-    @PostMapping("/tokens/{id}/revoke")
-    String revokeToken(@PathVariable UUID id, RedirectAttributes redirect) {
-        tokens.revoke(currentActor.person(), id);
-        redirect.addFlashAttribute("notice", "identity.token.revoked");
-        return "redirect:/me";
     }
 
     private ModelAndView filled(ModelAndView page) {

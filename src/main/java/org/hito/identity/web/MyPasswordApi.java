@@ -1,20 +1,21 @@
 package org.hito.identity.web;
 
 import java.util.Objects;
+import org.hito.command.NotACommand;
 import org.hito.identity.FirmAccounts;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.PasswordChange;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** One's own password; changing it revokes all tokens, the one in use included. */
+/** Sets a password, or declines an account, with the secret from a link. */
 @RestController
 @OpenToFirms
+@NotACommand(NotACommand.Reason.SECRET_LINK)
 class MyPasswordApi {
 
     private final PasswordChange passwords;
@@ -27,15 +28,6 @@ class MyPasswordApi {
 
     /** @param token of the link that an administrator has made */
     record ByLink(@Nullable String token, @Nullable String password) {}
-
-    record Change(@Nullable String current, @Nullable String password) {}
-
-    @PutMapping("/api/me/password")
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    void change(@RequestBody Change change) {
-        passwords.own(
-                Objects.requireNonNullElse(change.current, ""), Objects.requireNonNullElse(change.password, ""), null);
-    }
 
     /** By whoever has the link of {@code POST /api/people/{id}/password-link}; it works once. */
     @PostMapping("/api/new-password")

@@ -1,5 +1,6 @@
 package org.hito.identity.web;
 
+import org.hito.command.NotACommand;
 import org.hito.identity.FieldsRefused;
 import org.hito.identity.FirmAccounts;
 import org.hito.identity.OpenToFirms;
@@ -20,6 +21,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @Controller
 @RequestMapping("/new-password")
 @OpenToFirms
+@NotACommand(NotACommand.Reason.SECRET_LINK)
 class NewPasswordPages {
 
     private final PasswordChange passwords;

@@ -3,19 +3,22 @@ package org.hito.identity.web;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.command.None;
+import org.hito.command.Target;
+import org.hito.identity.AddPerson;
+import org.hito.identity.ChangePerson;
 import org.hito.identity.FieldsRefused;
+import org.hito.identity.MakePasswordLink;
 import org.hito.identity.OtherWaysIn;
-import org.hito.identity.PasswordChange;
 import org.hito.identity.People;
 import org.hito.identity.PeopleDirectory;
-import org.hito.identity.PeopleRegister;
-import org.hito.identity.PeopleRegister.Change;
 import org.hito.identity.PeopleRegister.NewPerson;
 import org.hito.identity.Role;
-import org.hito.identity.Tokens;
+import org.hito.identity.SetPersonPassword;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.platform.PastMoment;
+import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -35,25 +38,15 @@ import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 class PeoplePages {
 
     private final PeopleDirectory directory;
-    private final PeopleRegister register;
-    private final PasswordChange passwords;
-    private final Tokens tokens;
     private final People people;
     private final OtherWaysIn others;
+    private final Commands commands;
 
-    PeoplePages(
-            PeopleDirectory directory,
-            PeopleRegister register,
-            PasswordChange passwords,
-            Tokens tokens,
-            People people,
-            OtherWaysIn others) {
+    PeoplePages(PeopleDirectory directory, People people, OtherWaysIn others, Commands commands) {
         this.directory = directory;
-        this.register = register;
-        this.passwords = passwords;
-        this.tokens = tokens;
         this.people = people;
         this.others = others;
+        this.commands = commands;
     }
 
     @ModelAttribute("allRoles")
@@ -64,7 +57,7 @@ class PeoplePages {
     /** An auditor sees the same pages without their forms, and so does everybody on a day of the past. */
     @ModelAttribute("mayChange")
     boolean mayChange() {
-        return PastMoment.read() == null && people.current().has(Role.ADMINISTRATOR);
+        return commands.permits(AddPerson.class, None.NONE);
     }
 
     @GetMapping
@@ -85,6 +78,7 @@ class PeoplePages {
     }
 
     @GetMapping("/new")
+    @TodayOnly
     String blank(Model model) {
         people.require(Role.ADMINISTRATOR);
         model.addAttribute("entered", new NewPerson("", "", "", Set.of()));
@@ -100,7 +94,8 @@ class PeoplePages {
             @RequestParam(defaultValue = "") String firm) {
         NewPerson entered = new NewPerson(username, displayName, email, roles, firm);
         try {
-            return withLink(register.add(entered));
+            var input = new AddPerson.PersonAdded(username, displayName, email, roles, firm);
+            return withLink(commands.run(AddPerson.class, Target.of((UUID) null), input).value());
         } catch (FieldsRefused refused) {
             return Refused.page("identity/person-new", refused).addObject("entered", entered);
         }
@@ -121,7 +116,7 @@ class PeoplePages {
             @RequestParam @Nullable String firm,
             RedirectAttributes redirect) {
         try {
-            register.change(id, new Change(displayName, email, roles, enabled, firm));
+            commands.run(ChangePerson.class, Target.of(id), new ChangePerson.PersonChanged(displayName, email, roles, enabled, firm));
             return saved(id, "identity.person.saved", redirect);
         } catch (FieldsRefused refused) {
             return Refused.page("identity/person", refused).addObject("detail", directory.detail(id));
@@ -143,28 +138,16 @@ class PeoplePages {
     ModelAndView setPassword(
             @PathVariable UUID id, @RequestParam(defaultValue = "") String password, RedirectAttributes redirect) {
         try {
-            passwords.byAdministrator(id, password);
+            commands.run(SetPersonPassword.class, Target.of(id), new SetPersonPassword.NewPassword(password));
             return saved(id, "identity.person.password-set", redirect);
         } catch (FieldsRefused refused) {
             return Refused.page("identity/person", refused).addObject("detail", directory.detail(id));
         }
     }
 
-    @PostMapping("/{id}/sessions/end")
-    ModelAndView endSessions(@PathVariable UUID id, RedirectAttributes redirect) {
-        register.endSessions(id);
-        return saved(id, "identity.person.sessions-ended", redirect);
-    }
-
-    @PostMapping("/{id}/tokens/{token}/revoke")
-    ModelAndView revoke(@PathVariable UUID id, @PathVariable UUID token, RedirectAttributes redirect) {
-        tokens.revokeAsAdministrator(id, token);
-        return saved(id, "identity.token.revoked", redirect);
-    }
-
     /** Shown by this answer and not by a redirect: what passes through a redirect is kept in the session. */
     private ModelAndView withLink(UUID id) {
-        String path = passwords.makeLink(id).path();
+        String path = commands.run(MakePasswordLink.class, Target.of(id)).path();
         return person(id)
                 .addObject(
                         "link",

@@ -4,6 +4,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Optional;
+import org.hito.command.NotACommand;
 import org.hito.identity.DemoPeople;
 import org.hito.identity.DemoProfile;
 import org.hito.identity.FirstAdministrator;
@@ -26,6 +27,7 @@ import org.springframework.web.util.UriComponentsBuilder;
 /** Sign-in and sign-out in the browser. */
 @Controller
 @OpenToFirms
+@NotACommand(NotACommand.Reason.SIGN_IN)
 class SignInPages {
 
     private final SignIn signIn;

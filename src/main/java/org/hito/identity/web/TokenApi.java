@@ -6,12 +6,12 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.command.NotACommand;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.PersonView;
 import org.hito.identity.SecondFactor;
 import org.hito.identity.SignIn;
 import org.hito.identity.Tokens;
-import org.hito.platform.CurrentActor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotSignedIn;
 import org.hito.platform.PageOf;
@@ -21,13 +21,10 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
-import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Tokens: made by name and password, listed and revoked by their person. */
@@ -40,13 +37,11 @@ class TokenApi {
 
     private final SignIn signIn;
     private final Tokens tokens;
-    private final CurrentActor currentActor;
     private final ObjectProvider<SecondFactor> second;
 
-    TokenApi(SignIn signIn, Tokens tokens, CurrentActor currentActor, ObjectProvider<SecondFactor> second) {
+    TokenApi(SignIn signIn, Tokens tokens, ObjectProvider<SecondFactor> second) {
         this.signIn = signIn;
         this.tokens = tokens;
-        this.currentActor = currentActor;
         this.second = second;
     }
 
@@ -55,6 +50,7 @@ class TokenApi {
     record OwnToken(UUID id, Instant createdAt, Instant expiresAt, @Nullable Instant lastUsedAt, boolean current) {}
 
     @PostMapping
+    @NotACommand(NotACommand.Reason.SIGN_IN)
     ResponseEntity<NewToken> make(
             @RequestHeader(name = HttpHeaders.AUTHORIZATION, required = false) @Nullable String authorization,
             HttpServletRequest request) {
@@ -80,12 +76,6 @@ class TokenApi {
                                 it.id().equals(principal.token())))
                         .toList(),
                 null);
-    }
-
-    @DeleteMapping("/{id}")
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    void revoke(@PathVariable UUID id) {
-        tokens.revoke(currentActor.person(), id);
     }
 
     private static String[] nameAndPassword(@Nullable String authorization) {

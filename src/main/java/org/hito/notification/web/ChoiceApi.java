@@ -1,22 +1,14 @@
 package org.hito.notification.web;
 
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import org.hito.notification.Choices;
-import org.hito.notification.Frequency;
 import org.hito.notification.Mail;
 import org.hito.notification.MyMails;
-import org.hito.platform.BadInput;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PutMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -32,26 +24,11 @@ class ChoiceApi {
         this.mails = mails;
     }
 
-    /**
-     * @param language es or en, or left out to keep it
-     * @param kinds AT_ONCE, DAILY or NEVER by kind; kinds left out stay as they are
-     */
-    record Wanted(@Nullable String language, @Nullable Map<String, String> kinds) {}
-
     record OwnMail(
             UUID id, String kind, String subject, String text, Instant at, String state, @Nullable Instant sentAt) {}
 
     @GetMapping("/api/me/notifications")
     Choices.NotificationChoices read() {
-        return choices.mine();
-    }
-
-    @PutMapping("/api/me/notifications")
-    Choices.NotificationChoices choose(@RequestBody Wanted wanted) {
-        Map<String, Frequency> chosen = new LinkedHashMap<>();
-        Objects.requireNonNullElse(wanted.kinds, Map.<String, String>of())
-                .forEach((kind, frequency) -> chosen.put(kind, frequency(frequency)));
-        choices.choose(wanted.language, chosen);
         return choices.mine();
     }
 
@@ -69,12 +46,5 @@ class ChoiceApi {
                 mail.at(),
                 mail.state().name(),
                 mail.sentAt());
-    }
-
-    static Frequency frequency(@Nullable String text) {
-        return Arrays.stream(Frequency.values())
-                .filter(it -> it.name().equals(text))
-                .findFirst()
-                .orElseThrow(() -> new BadInput("problem.notification-frequency"));
     }
 }

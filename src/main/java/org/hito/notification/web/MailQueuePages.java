@@ -3,8 +3,9 @@ package org.hito.notification.web;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.identity.People;
-import org.hito.identity.Role;
+import org.hito.command.Commands;
+import org.hito.command.None;
+import org.hito.command.Target;
 import org.hito.notification.Mail;
 import org.hito.notification.MailQueue;
 import org.hito.notification.SendTestMail;
@@ -15,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -31,14 +31,14 @@ class MailQueuePages {
 
     private final MailQueue queue;
     private final SendTestMail testMail;
-    private final People people;
     private final Phrases phrases;
+    private final Commands commands;
 
-    MailQueuePages(MailQueue queue, SendTestMail testMail, People people, Phrases phrases) {
+    MailQueuePages(MailQueue queue, SendTestMail testMail, Phrases phrases, Commands commands) {
         this.queue = queue;
         this.testMail = testMail;
-        this.people = people;
         this.phrases = phrases;
+        this.commands = commands;
     }
 
     @GetMapping
@@ -48,7 +48,7 @@ class MailQueuePages {
         model.addAttribute("page", queue.page(asked, after, PageLimit.DEFAULT));
         model.addAttribute("state", asked);
         model.addAttribute("states", List.of(Mail.State.values()));
-        boolean administrator = people.current().has(Role.ADMINISTRATOR);
+        boolean administrator = commands.permits(SendTestMail.class, None.NONE);
         model.addAttribute("administrator", administrator);
         if (administrator && !model.containsAttribute(TEST_TO)) {
             model.addAttribute(TEST_TO, testMail.ownAddress().orElse(""));
@@ -66,7 +66,7 @@ class MailQueuePages {
     String sendTestMail(@RequestParam(defaultValue = "") String to, RedirectAttributes redirect) {
         redirect.addFlashAttribute(TEST_TO, to);
         try {
-            SendTestMail.TestMailResult result = testMail.execute(to);
+            SendTestMail.TestMailResult result = commands.run(SendTestMail.class, Target.of((UUID) null), new SendTestMail.TestMailRequest(to));
             redirect.addFlashAttribute("notice", result.sent() ? result.explanation() : failure(result));
             redirect.addFlashAttribute("noticeTone", result.sent() ? "good" : "bad");
         } catch (BadInput invalid) {
@@ -81,19 +81,5 @@ class MailQueuePages {
         String detail = result.detail();
         String text = phrases.say("notification.test.failed", Map.of("explanation", result.explanation()));
         return detail == null ? text : text + " " + phrases.say("notification.test.detail", Map.of("detail", detail));
-    }
-
-    @PostMapping("/retry")
-    String retryAll(RedirectAttributes redirect) {
-        queue.retryAll();
-        redirect.addFlashAttribute("notice", "notification.queue.retried");
-        return PAGE;
-    }
-
-    @PostMapping("/{id}/retry")
-    String retry(@PathVariable UUID id, RedirectAttributes redirect) {
-        queue.retry(id);
-        redirect.addFlashAttribute("notice", "notification.queue.retried");
-        return PAGE;
     }
 }

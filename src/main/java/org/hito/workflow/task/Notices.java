@@ -173,8 +173,7 @@ public class Notices {
                 .list();
     }
 
-    @Transactional
-    public void dismiss(UUID notice) {
+    void dismiss(UUID notice) {
         Audience.Answers answers = audience.of(currentActor.person());
         int dismissed = answers.bind(jdbc.sql(
                         """

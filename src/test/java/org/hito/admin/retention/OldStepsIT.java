@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
@@ -45,7 +47,7 @@ class OldStepsIT {
     HistoryCheck history;
 
     @Autowired
-    CaseHolds holds;
+    Commands runner;
 
     @Autowired
     MovableClock clock;
@@ -82,13 +84,13 @@ class OldStepsIT {
 
         clock.moveTo(now.plus(Duration.ofDays(731)));
         UUID admin = as.view("admin").id();
-        UUID hold = community.as(admin, () -> holds.set(null, "Caso 12"));
+        UUID hold = community.as(admin, () -> runner.run(SetRetentionHold.class, Target.of((UUID) null), new SetRetentionHold.NewHold(null, "Caso 12")).id());
         steps.move();
         assertThat(count("engine_kept_process"))
                 .as("while a case holds everything")
                 .isZero();
         community.as(admin, () -> {
-            holds.lift(hold, "Terminó");
+            runner.run(LiftRetentionHold.class, Target.of(hold), new LiftRetentionHold.Lifting("Terminó"));
             return hold;
         });
         transaction.executeWithoutResult(status -> {

@@ -1,14 +1,11 @@
 package org.hito.admin.retention.web;
 
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
-import org.hito.admin.retention.CaseHolds;
 import org.hito.admin.retention.ErasablePeople.Due;
 import org.hito.admin.retention.Erasure;
 import org.hito.admin.retention.Ground;
@@ -22,12 +19,8 @@ import org.hito.admin.retention.StoredRoom;
 import org.hito.admin.retention.StoredRoom.Stored;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
-import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /** How long things are kept, for auditors and administrators; only these change anything. */
@@ -36,15 +29,13 @@ class KeepingApi {
 
     private final KeepingOverview overview;
     private final PersonErasure erasure;
-    private final CaseHolds holds;
     private final StoredRoom room;
     private final LeftBehind left;
 
-    KeepingApi(KeepingOverview overview, PersonErasure erasure, CaseHolds holds, StoredRoom room, LeftBehind left) {
+    KeepingApi(KeepingOverview overview, PersonErasure erasure, StoredRoom room, LeftBehind left) {
         this.left = left;
         this.overview = overview;
         this.erasure = erasure;
-        this.holds = holds;
         this.room = room;
     }
 
@@ -92,28 +83,6 @@ class KeepingApi {
         return new Gone(it.kind(), it.id(), it.ground(), it.at(), it.entry(), it.until());
     }
 
-    record NewHold(@Nullable UUID about, @Nullable String grounds) {}
-
-    record MadeHold(UUID id) {}
-
-    record Lifting(@Nullable String grounds) {}
-
-    @PostMapping("/api/retention/holds")
-    @ResponseStatus(HttpStatus.CREATED)
-    @Operation(summary = "Stops erasing for a case: of one person or contact, or of everything")
-    MadeHold hold(@RequestBody NewHold sent) {
-        return new MadeHold(holds.set(sent.about, Objects.requireNonNullElse(sent.grounds, "")));
-    }
-
-    @PostMapping("/api/retention/holds/{id}/lift")
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    void lift(@PathVariable String id, @RequestBody Lifting sent) {
-        holds.lift(Ids.of(id, "problem.hold-not-found"), Objects.requireNonNullElse(sent.grounds, ""));
-    }
-
-    /** @param ground the person's request, unless another one is named */
-    record Reason(@Schema(implementation = Ground.class) @Nullable String ground) {}
-
     @GetMapping("/api/people/{id}/waiting")
     @Operation(summary = "What waits for a person and for nobody else: it stays undone once the account is closed")
     List<LeftBehind.Waiting> waiting(@PathVariable String id) {
@@ -124,13 +93,6 @@ class KeepingApi {
     @Operation(summary = "What would be erased of a person, and what stays")
     Erasure.Outlook look(@PathVariable String id) {
         return erasure.look(of(id));
-    }
-
-    @PostMapping("/api/people/{id}/erasure")
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    @Operation(summary = "Erases what is known of a person, except what law has kept; it cannot be undone")
-    void erase(@PathVariable String id, @RequestBody Reason sent) {
-        erasure.erase(of(id), Ground.of(sent.ground));
     }
 
     private static UUID of(String id) {

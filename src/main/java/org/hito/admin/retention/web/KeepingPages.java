@@ -5,28 +5,28 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.admin.retention.CaseHolds;
+import org.hito.admin.retention.ErasePerson;
 import org.hito.admin.retention.Ground;
 import org.hito.admin.retention.KeepingOverview;
 import org.hito.admin.retention.KeptFor;
 import org.hito.admin.retention.LeftBehind;
 import org.hito.admin.retention.MailsKept;
 import org.hito.admin.retention.PersonErasure;
+import org.hito.admin.retention.SetRetentionHold;
 import org.hito.admin.retention.StoredRoom;
 import org.hito.admin.retention.StoredRoom.Stored;
+import org.hito.command.Commands;
+import org.hito.command.None;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.platform.Ids;
 import org.hito.platform.ProblemException;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** How long things are kept, for auditors and administrators, and the erasing of a person's data. */
 @Controller
@@ -36,27 +36,22 @@ class KeepingPages {
 
     private final KeepingOverview overview;
     private final PersonErasure erasure;
-    private final CaseHolds holds;
     private final People people;
     private final MailsKept mails;
     private final StoredRoom room;
     private final LeftBehind left;
+    private final ErasePerson erase;
+    private final Commands commands;
 
-    KeepingPages(
-            KeepingOverview overview,
-            PersonErasure erasure,
-            CaseHolds holds,
-            People people,
-            MailsKept mails,
-            StoredRoom room,
-            LeftBehind left) {
+    KeepingPages(KeepingOverview overview, PersonErasure erasure, People people, MailsKept mails, StoredRoom room, LeftBehind left, ErasePerson erase, Commands commands) {
         this.left = left;
         this.overview = overview;
         this.erasure = erasure;
-        this.holds = holds;
         this.people = people;
         this.mails = mails;
         this.room = room;
+        this.erase = erase;
+        this.commands = commands;
     }
 
     @GetMapping("/retention")
@@ -78,28 +73,11 @@ class KeepingPages {
         model.addAttribute(
                 "mostStored", stored.stream().mapToLong(Stored::bytes).max().orElseThrow());
         model.addAttribute("audits", people.current().has(Role.AUDITOR));
-        boolean mayChange = people.current().has(Role.ADMINISTRATOR);
+        boolean mayChange = commands.permits(SetRetentionHold.class, None.NONE);
         model.addAttribute("mayChange", mayChange);
         model.addAttribute("q", q);
         model.addAttribute("met", mayChange ? overview.met(q) : List.of());
         return "keeping/retention";
-    }
-
-    @PostMapping("/retention/holds")
-    String hold(
-            @RequestParam @Nullable UUID about,
-            @RequestParam(defaultValue = "") String grounds,
-            RedirectAttributes flash) {
-        holds.set(about, grounds);
-        flash.addFlashAttribute("notice", "keeping.hold.set");
-        return PAGE;
-    }
-
-    @PostMapping("/retention/holds/{id}/lift")
-    String lift(@PathVariable String id, @RequestParam(defaultValue = "") String grounds, RedirectAttributes flash) {
-        holds.lift(Ids.of(id, "problem.hold-not-found"), grounds);
-        flash.addFlashAttribute("notice", "keeping.hold.lifted");
-        return PAGE;
     }
 
     /** Whoever reloads the answer to one of these comes back to the page. */
@@ -116,8 +94,8 @@ class KeepingPages {
         if (told.isPresent()) {
             return PAGE + "#erasure-" + told.get();
         }
-        Optional<ProblemException> hindrance = erasure.permission(person).denial();
         PersonView view = erasure.person(person);
+        Optional<ProblemException> hindrance = erase.permission(view).and(erase.precondition(view)).denial();
         model.addAttribute("name", view.displayName());
         model.addAttribute("about", person);
         model.addAttribute("back", "/people/" + person);
@@ -130,19 +108,8 @@ class KeepingPages {
         model.addAttribute("grounds", Ground.values());
         model.addAttribute(
                 "hindrance", hindrance.map(ProblemException::getMessage).orElse(null));
-        model.addAttribute("mayHold", people.current().has(Role.ADMINISTRATOR));
+        model.addAttribute("mayHold", commands.permits(SetRetentionHold.class, None.NONE));
         return "keeping/erasure";
-    }
-
-    @PostMapping("/people/{id}/erasure")
-    String erase(
-            @PathVariable String id,
-            @RequestParam(required = false) @Nullable String ground,
-            RedirectAttributes flash) {
-        UUID person = of(id);
-        erasure.erase(person, Ground.of(ground));
-        flash.addFlashAttribute("notice", "keeping.erased");
-        return "redirect:/people/" + person;
     }
 
     private static UUID of(String id) {

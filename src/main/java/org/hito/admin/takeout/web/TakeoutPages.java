@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.hito.admin.takeout.TakeEverything;
+import org.hito.command.NotACommand;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -27,6 +28,7 @@ class TakeoutPages {
     }
 
     @PostMapping("/community/export")
+    @NotACommand(value = NotACommand.Reason.READ_ONLY, api = "GET /api/community/export.zip")
     String prepare() {
         everything.prepare();
         return "redirect:/community/export";

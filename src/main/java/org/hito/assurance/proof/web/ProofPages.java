@@ -5,6 +5,7 @@ import java.io.IOException;
 import org.hito.assurance.proof.Proofs;
 import org.hito.assurance.proof.Proofs.Proof;
 import org.hito.assurance.proof.web.OfferProof.Paths;
+import org.hito.command.NotACommand;
 import org.hito.platform.Ids;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -32,6 +33,7 @@ class ProofPages {
     }
 
     @PostMapping("/rounds/{id}/proof")
+    @NotACommand(value = NotACommand.Reason.READ_ONLY, api = "GET /api/rounds/{id}/proof.zip")
     String makeOfDecision(@PathVariable String id) {
         return offer.make(Paths.below("/rounds/" + id), decision(id));
     }
@@ -47,6 +49,7 @@ class ProofPages {
     }
 
     @PostMapping("/initiatives/{id}/proof")
+    @NotACommand(value = NotACommand.Reason.READ_ONLY, api = "GET /api/initiatives/{id}/proof.zip")
     String makeOfInitiative(@PathVariable String id) {
         return offer.make(Paths.below("/initiatives/" + id), initiative(id));
     }
@@ -62,6 +65,7 @@ class ProofPages {
     }
 
     @PostMapping("/audit/proof")
+    @NotACommand(value = NotACommand.Reason.READ_ONLY, api = "GET /api/audit/proof.zip")
     String makeOfEverything() {
         return offer.make(EVERYTHING, proofs.ofEverything());
     }

@@ -3,6 +3,7 @@ package org.hito.assurance.proof.web;
 import org.hito.assurance.desk.AskedSample;
 import org.hito.assurance.desk.DecisionSample;
 import org.hito.assurance.proof.ProofOfSample;
+import org.hito.command.NotACommand;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -31,6 +32,7 @@ class SampleProofPages {
     }
 
     @PostMapping("/audit/sample/proof")
+    @NotACommand(value = NotACommand.Reason.READ_ONLY, api = "GET /api/audit/sample.zip")
     String makeOfSample(@RequestParam String seed, AskedSample named) {
         DecisionSample.Asked asked = named.asked(calendar);
         return offer.make(PathsOfSample.of(asked), sample.of(asked));

@@ -15,10 +15,8 @@ import org.springframework.format.annotation.DateTimeFormat;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** The calendar, month by month, and the address at which a phone reads it. */
 @Controller
@@ -79,18 +77,5 @@ class CalendarPages {
         model.addAttribute("next", day != null && found.size() > seen + most ? String.valueOf(seen + most) : null);
         model.addAttribute("since", addresses.since().orElse(null));
         return "portfolio/calendar";
-    }
-
-    @PostMapping("/address")
-    String make(Locale language, RedirectAttributes flash) {
-        flash.addFlashAttribute("made", PersonalCalendar.address(addresses.make(language)));
-        return "redirect:/calendar";
-    }
-
-    @PostMapping("/address/withdraw")
-    String withdraw(RedirectAttributes flash) {
-        addresses.withdraw();
-        flash.addFlashAttribute("notice", "portfolio.calendar.withdrawn");
-        return "redirect:/calendar";
     }
 }

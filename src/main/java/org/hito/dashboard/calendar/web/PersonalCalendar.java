@@ -49,12 +49,4 @@ class PersonalCalendar {
             LocaleContextHolder.setLocale(before);
         }
     }
-
-    /** The address as its owner copies it. */
-    static String address(String secret) {
-        return ServletUriComponentsBuilder.fromCurrentContextPath()
-                .path("/calendar/personal/{secret}.ics")
-                .buildAndExpand(secret)
-                .toUriString();
-    }
 }

@@ -2,17 +2,13 @@ package org.hito.identity.community.web;
 
 import java.io.IOException;
 import java.util.List;
+import org.hito.command.NotACommand;
 import org.hito.identity.community.Community;
-import org.hito.identity.community.DecideSettings;
 import org.hito.identity.community.FirstSteps;
 import org.hito.identity.community.Logos;
-import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.PutMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -24,22 +20,17 @@ import org.springframework.web.multipart.MultipartFile;
 class CommunityApi {
 
     private final Community community;
-    private final DecideSettings decisions;
     private final Logos logos;
     private final FirstSteps steps;
 
-    CommunityApi(Community community, DecideSettings decisions, Logos logos, FirstSteps steps) {
+    CommunityApi(Community community, Logos logos, FirstSteps steps) {
         this.community = community;
-        this.decisions = decisions;
         this.logos = logos;
         this.steps = steps;
     }
 
     /** @param changes the last ones, newest first */
     record CommunitySettingsJson(List<Community.Settled> settings, List<Community.SettingDecided> changes) {}
-
-    /** @param value one of the choices of the setting, or what its kind asks for */
-    record SentSetting(@Nullable String value) {}
 
     @GetMapping
     CommunitySettingsJson show() {
@@ -52,13 +43,9 @@ class CommunityApi {
         return steps.standing();
     }
 
-    @PutMapping("/{setting}")
-    Community.Settled decide(@PathVariable String setting, @RequestBody SentSetting sent) {
-        return decisions.decide(setting, sent.value());
-    }
-
     /** Takes a PNG, JPEG or GIF as the logo. */
     @PostMapping(path = "/logo", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
+    @NotACommand(NotACommand.Reason.UPLOAD)
     Community.Settled logo(@RequestParam MultipartFile file) throws IOException {
         return logos.choose(file.getBytes());
     }

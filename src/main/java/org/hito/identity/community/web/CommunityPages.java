@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.hito.command.NotACommand;
 import org.hito.identity.community.Community;
 import org.hito.identity.community.CommunitySetting;
 import org.hito.identity.community.CommunitySetting.SettingChoice;
@@ -23,7 +24,6 @@ import org.springframework.context.MessageSource;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -119,12 +119,13 @@ class CommunityPages {
                 .addObject("typed", typed)
                 .addObject("wrong", wrong)
                 .addObject("changes", community.changes())
-                .addObject("mayChange", community.mayChange())
+                .addObject("mayChange", decisions.permission().isGranted())
                 .addObject("words", new Words(language, settled));
     }
 
     /** All together, whichever button was pressed, so that nothing typed is lost. */
     @PostMapping
+    @NotACommand(value = NotACommand.Reason.UPLOAD, api = "PUT /api/community/{setting}")
     ModelAndView decide(
             @RequestParam Map<String, String> sent,
             @RequestParam(required = false) @Nullable MultipartFile picture,
@@ -172,6 +173,7 @@ class CommunityPages {
     }
 
     @PostMapping("/logo")
+    @NotACommand(NotACommand.Reason.UPLOAD)
     ModelAndView logo(@RequestParam MultipartFile file, Locale language, RedirectAttributes flash) throws IOException {
         try {
             logos.choose(file.getBytes());
@@ -187,16 +189,6 @@ class CommunityPages {
     /** Whoever reloads the answer to a picture, or changes its language, comes back to the page. */
     @GetMapping("/logo")
     String back() {
-        return PAGE;
-    }
-
-    @PostMapping("/{setting}")
-    String decide(
-            @PathVariable String setting,
-            @RequestParam(required = false) @Nullable String value,
-            RedirectAttributes flash) {
-        decisions.decide(setting, value);
-        flash.addFlashAttribute(NOTICE, CHANGED);
         return PAGE;
     }
 

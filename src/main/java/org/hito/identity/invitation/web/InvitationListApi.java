@@ -7,12 +7,11 @@ import java.net.URI;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.command.NotACommand;
 import org.hito.identity.invitation.InviteList;
-import org.hito.identity.invitation.InviteList.InvitedOfList;
 import org.hito.identity.invitation.PeopleColumn;
 import org.hito.identity.invitation.PeopleList;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -20,7 +19,6 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.multipart.MultipartFile;
 
@@ -36,6 +34,7 @@ class InvitationListApi {
     }
 
     @PostMapping(consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
+    @NotACommand(NotACommand.Reason.UPLOAD)
     @Operation(
             summary =
                     "Reads a CSV or XLSX file and says line by line what is wrong in it; nobody is invited yet. The list that"
@@ -60,12 +59,5 @@ class InvitationListApi {
     @Operation(summary = "One's own list, for a day")
     PeopleList read(@PathVariable UUID id) {
         return lists.read(id);
-    }
-
-    @PostMapping("/{id}/send")
-    @ResponseStatus(HttpStatus.CREATED)
-    @Operation(summary = "Invites everybody who is ready; links that no mail brings are told only here")
-    List<InvitedOfList> send(@PathVariable UUID id, @RequestParam(defaultValue = "es") String language) {
-        return lists.send(id, language);
     }
 }

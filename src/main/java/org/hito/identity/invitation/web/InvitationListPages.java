@@ -1,16 +1,21 @@
 package org.hito.identity.invitation.web;
 
+import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.command.NotACommand;
+import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.identity.invitation.InviteList;
-import org.hito.identity.invitation.InviteList.InvitedOfList;
-import org.hito.identity.invitation.InvitePerson;
 import org.hito.identity.invitation.PeopleColumn;
+import org.hito.identity.invitation.PersonInvitations;
+import org.hito.identity.invitation.SendInvitationList;
+import org.hito.identity.invitation.SendInvitationList.InvitedOfList;
 import org.hito.platform.BadInput;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -32,13 +37,15 @@ class InvitationListPages {
     private static final String PATH = "redirect:/invitations/lists/";
 
     private final InviteList lists;
-    private final InvitePerson invite;
+    private final PersonInvitations invitations;
     private final People people;
+    private final Commands commands;
 
-    InvitationListPages(InviteList lists, InvitePerson invite, People people) {
+    InvitationListPages(InviteList lists, PersonInvitations invitations, People people, Commands commands) {
         this.lists = lists;
-        this.invite = invite;
+        this.invitations = invitations;
         this.people = people;
+        this.commands = commands;
     }
 
     @GetMapping
@@ -48,6 +55,7 @@ class InvitationListPages {
     }
 
     @PostMapping
+    @NotACommand(value = NotACommand.Reason.UPLOAD, api = "POST /api/invitation-lists")
     ModelAndView bring(@RequestParam MultipartFile file) throws IOException {
         people.require(Role.ADMINISTRATOR);
         try {
@@ -65,7 +73,7 @@ class InvitationListPages {
     ModelAndView show(@PathVariable UUID id) {
         return new ModelAndView("identity/invitation-list", "list", lists.read(id))
                 .addObject("choices", PeopleColumn.values())
-                .addObject("byMail", invite.byMail());
+                .addObject("byMail", invitations.byMail());
     }
 
     /** Whoever reloads the answer to a form, or changes its language, comes back to the invitations. */
@@ -75,6 +83,7 @@ class InvitationListPages {
     }
 
     @PostMapping("/{id}/columns")
+    @NotACommand(value = NotACommand.Reason.UPLOAD, api = "POST /api/invitation-lists")
     String tell(@PathVariable UUID id, @RequestParam(name = "column", defaultValue = "") List<String> told) {
         List<@Nullable PeopleColumn> columns = new ArrayList<>();
         told.forEach(it -> columns.add(it.isEmpty() ? null : PeopleColumn.valueOf(it)));
@@ -84,9 +93,8 @@ class InvitationListPages {
 
     /** Links are shown by this answer alone. */
     @PostMapping("/{id}/send")
-    ModelAndView send(
-            @PathVariable UUID id, @RequestParam(defaultValue = "es") String language, RedirectAttributes redirect) {
-        List<InvitedOfList> sent = lists.send(id, language);
+    ModelAndView send(@PathVariable UUID id, HttpServletRequest request, RedirectAttributes redirect) {
+        List<InvitedOfList> sent = commands.run(SendInvitationList.class, Target.of(request).withId(id));
         List<InvitedOfList> byHand =
                 sent.stream().filter(it -> it.sent().path() != null).toList();
         if (byHand.isEmpty()) {

@@ -3,16 +3,22 @@ package org.hito.identity.invitation.web;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.command.None;
+import org.hito.command.Target;
 import org.hito.identity.FieldsRefused;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.invitation.InvitePerson;
-import org.hito.identity.invitation.InvitePerson.NewInvitation;
-import org.hito.identity.invitation.InvitePerson.Sent;
 import org.hito.identity.invitation.Namesakes;
+import org.hito.identity.invitation.PersonInvitations;
+import org.hito.identity.invitation.PersonInvitations.NewInvitation;
+import org.hito.identity.invitation.PersonInvitations.Sent;
+import org.hito.identity.invitation.RenewPersonInvitation;
 import org.hito.identity.web.Refused;
 import org.hito.platform.PageLimit;
+import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;
@@ -34,14 +40,16 @@ class InvitationPages {
 
     private static final String LIST = "redirect:/invitations";
 
-    private final InvitePerson invite;
+    private final PersonInvitations invitations;
     private final Namesakes namesakes;
     private final People people;
+    private final Commands commands;
 
-    InvitationPages(InvitePerson invite, Namesakes namesakes, People people) {
-        this.invite = invite;
+    InvitationPages(PersonInvitations invitations, Namesakes namesakes, People people, Commands commands) {
+        this.invitations = invitations;
         this.namesakes = namesakes;
         this.people = people;
+        this.commands = commands;
     }
 
     @ModelAttribute("allRoles")
@@ -51,20 +59,21 @@ class InvitationPages {
 
     @ModelAttribute("mayChange")
     boolean mayChange() {
-        return people.current().has(Role.ADMINISTRATOR);
+        return commands.permits(InvitePerson.class, None.NONE);
     }
 
     @ModelAttribute("byMail")
     boolean byMail() {
-        return invite.byMail();
+        return invitations.byMail();
     }
 
     @GetMapping
     ModelAndView list(@RequestParam @Nullable String after) {
-        return new ModelAndView("identity/invitations", "page", invite.page(after, PageLimit.DEFAULT));
+        return new ModelAndView("identity/invitations", "page", invitations.page(after, PageLimit.DEFAULT));
     }
 
     @GetMapping("/new")
+    @TodayOnly
     ModelAndView blank() {
         String language = LocaleContextHolder.getLocale().getLanguage();
         return form(new ModelAndView("identity/invitation-new"), new NewInvitation("", "", Set.of(), null, language));
@@ -89,7 +98,8 @@ class InvitationPages {
             return form(page, entered);
         }
         try {
-            return told(invite.invite(entered), redirect);
+            var input = new InvitePerson.InvitedPerson(displayName, email, roles, seat, language);
+            return told(commands.run(InvitePerson.class, Target.of((UUID) null), input), redirect);
         } catch (FieldsRefused refused) {
             return form(Refused.page("identity/invitation-new", refused), entered);
         }
@@ -104,14 +114,7 @@ class InvitationPages {
     @PostMapping("/{id}/again")
     ModelAndView again(
             @PathVariable UUID id, @RequestParam(defaultValue = "false") boolean byHand, RedirectAttributes redirect) {
-        return told(invite.again(id, byHand), redirect);
-    }
-
-    @PostMapping("/{id}/withdraw")
-    String withdraw(@PathVariable UUID id, RedirectAttributes redirect) {
-        invite.withdraw(id);
-        redirect.addFlashAttribute("notice", "identity.invitation.withdrawn");
-        return LIST;
+        return told(commands.run(RenewPersonInvitation.class, Target.of(id), new RenewPersonInvitation.AnotherLink(byHand)), redirect);
     }
 
     /** A link is shown by this answer and not by a redirect: what passes through a redirect is kept in the session. */
@@ -127,6 +130,6 @@ class InvitationPages {
     }
 
     private ModelAndView form(ModelAndView page, NewInvitation entered) {
-        return page.addObject("entered", entered).addObject("seats", invite.vacantSeats());
+        return page.addObject("entered", entered).addObject("seats", invitations.vacantSeats());
     }
 }

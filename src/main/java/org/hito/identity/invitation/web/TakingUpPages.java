@@ -4,6 +4,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.command.NotACommand;
 import org.hito.identity.FieldsRefused;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.invitation.Invitation;
@@ -27,6 +28,7 @@ import org.springframework.web.servlet.ModelAndView;
 @Controller
 @RequestMapping("/invitation")
 @OpenToFirms
+@NotACommand(value = NotACommand.Reason.SECRET_LINK, api = "POST /api/invitations/taken-up")
 class TakingUpPages {
 
     private static final String VIEW = "identity/invitation";

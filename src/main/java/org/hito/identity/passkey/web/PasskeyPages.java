@@ -2,23 +2,21 @@ package org.hito.identity.passkey.web;
 
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.UUID;
+import org.hito.command.NotACommand;
 import org.hito.identity.People;
 import org.hito.identity.passkey.Passkeys;
 import org.hito.identity.web.Sessions;
-import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
-import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.ResponseBody;
-import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** One's own passkeys, and those of somebody who has lost the device. */
+/** The current user's passkeys. They are managed only in a browser session, never with an API token. */
 @Controller
+@NotACommand(NotACommand.Reason.SIGN_IN)
 class PasskeyPages {
 
     private static final String MINE = "redirect:/me/passkeys";
@@ -65,20 +63,5 @@ class PasskeyPages {
         passkeys.remove(id);
         redirect.addFlashAttribute("notice", "identity.passkey.removed");
         return MINE;
-    }
-
-    @PostMapping("/people/{id}/passkeys/remove")
-    String takeAll(@PathVariable UUID id, RedirectAttributes redirect) {
-        passkeys.takeAll(id);
-        redirect.addFlashAttribute("notice", "identity.passkeys.taken");
-        return "redirect:/people/" + id;
-    }
-
-    /** For somebody who has lost the device; the next sign-in asks for a password alone, or for a new passkey. */
-    @DeleteMapping("/api/people/{id}/passkeys")
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    @ResponseBody
-    void takeAll(@PathVariable UUID id) {
-        passkeys.takeAll(id);
     }
 }

@@ -3,6 +3,7 @@ package org.hito.identity.passkey.web;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Optional;
+import org.hito.command.NotACommand;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.PersonView;
 import org.hito.identity.passkey.Passkeys;
@@ -21,6 +22,7 @@ import org.springframework.web.servlet.ModelAndView;
 @Controller
 @RequestMapping(Sessions.SECOND_STEP)
 @OpenToFirms
+@NotACommand(NotACommand.Reason.SIGN_IN)
 class SecondStepPages {
 
     private final Sessions sessions;

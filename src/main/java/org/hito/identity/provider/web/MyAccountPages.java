@@ -1,17 +1,13 @@
 package org.hito.identity.provider.web;
 
 import jakarta.servlet.http.HttpServletRequest;
-import java.util.UUID;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.provider.MyAccounts;
 import org.hito.platform.CurrentActor;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** By which accounts elsewhere I sign in. */
 @Controller
@@ -34,12 +30,5 @@ class MyAccountPages {
         model.addAttribute("accounts", accounts.mine());
         model.addAttribute("ways", joining.ways(currentActor.person(), request));
         return "identity/my-accounts";
-    }
-
-    @PostMapping("/{id}/leave")
-    String leave(@PathVariable UUID id, RedirectAttributes redirect) {
-        accounts.leave(id);
-        redirect.addFlashAttribute("notice", "identity.elsewhere.left");
-        return "redirect:/me/accounts";
     }
 }

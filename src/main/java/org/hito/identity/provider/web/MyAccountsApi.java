@@ -1,15 +1,10 @@
 package org.hito.identity.provider.web;
 
 import java.util.List;
-import java.util.UUID;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.provider.MyAccounts;
-import org.springframework.http.HttpStatus;
-import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /** By which accounts elsewhere the caller signs in. One is joined in a browser only, by signing in there. */
@@ -27,11 +22,5 @@ class MyAccountsApi {
     @GetMapping
     List<MyAccounts.MyAccount> accounts() {
         return accounts.mine();
-    }
-
-    @DeleteMapping("/{id}")
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    void leaveAccount(@PathVariable UUID id) {
-        accounts.leave(id);
     }
 }

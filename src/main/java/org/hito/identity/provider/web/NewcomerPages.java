@@ -1,10 +1,13 @@
 package org.hito.identity.provider.web;
 
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.identity.FieldsRefused;
-import org.hito.identity.People;
 import org.hito.identity.Role;
+import org.hito.identity.provider.AdmitNewcomer;
 import org.hito.identity.provider.Newcomers;
 import org.hito.identity.web.Refused;
 import org.springframework.stereotype.Controller;
@@ -24,11 +27,11 @@ class NewcomerPages {
     private static final String PAGE = "identity/newcomers";
 
     private final Newcomers newcomers;
-    private final People people;
+    private final Commands commands;
 
-    NewcomerPages(Newcomers newcomers, People people) {
+    NewcomerPages(Newcomers newcomers, Commands commands) {
         this.newcomers = newcomers;
-        this.people = people;
+        this.commands = commands;
     }
 
     @GetMapping
@@ -40,7 +43,7 @@ class NewcomerPages {
     ModelAndView letIn(
             @PathVariable UUID id, @RequestParam(defaultValue = "") Set<Role> roles, RedirectAttributes redirect) {
         try {
-            redirect.addFlashAttribute("letIn", newcomers.letIn(id, roles));
+            redirect.addFlashAttribute("letIn", commands.run(AdmitNewcomer.class, Target.of(id), new AdmitNewcomer.GivenRoles(roles)));
             return new ModelAndView("redirect:/newcomers");
         } catch (FieldsRefused refused) {
             return filled(Refused.page(PAGE, refused)).addObject("asked", id).addObject("given", roles);
@@ -48,14 +51,9 @@ class NewcomerPages {
     }
 
     private ModelAndView filled(ModelAndView page) {
-        return page.addObject("newcomers", newcomers.all())
+        List<Newcomers.Newcomer> waiting = newcomers.all();
+        return page.addObject("newcomers", waiting)
                 .addObject("allRoles", Role.values())
-                .addObject("mayChange", people.current().has(Role.ADMINISTRATOR));
-    }
-
-    @PostMapping("/{id}/dismiss")
-    String dismiss(@PathVariable UUID id) {
-        newcomers.dismiss(id);
-        return "redirect:/newcomers";
+                .addObject("mayChange", waiting.stream().anyMatch(it -> commands.permits(AdmitNewcomer.class, it.id())));
     }
 }

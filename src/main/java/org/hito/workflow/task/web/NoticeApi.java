@@ -3,19 +3,14 @@ package org.hito.workflow.task.web;
 import java.time.OffsetDateTime;
 import java.util.UUID;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.web.Phrases;
 import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Things to know in the inbox, with nothing to do. */
@@ -45,12 +40,6 @@ class NoticeApi {
     PageOf<NoticeJson> mine(@RequestParam(required = false) @Nullable Integer limit) {
         return new PageOf<>(
                 notices.mine(PageLimit.of(limit)).stream().map(this::json).toList(), null);
-    }
-
-    @PostMapping("/{id}/dismiss")
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    void dismiss(@PathVariable String id) {
-        notices.dismiss(Ids.of(id, "problem.notice-not-found"));
     }
 
     private NoticeJson json(Notices.Notice notice) {

@@ -1,9 +1,10 @@
 package org.hito.workflow.task.web;
 
 import java.util.UUID;
+import org.hito.command.NotACommand;
+import org.hito.command.SentForm;
 import org.hito.platform.NotFound;
 import org.hito.workflow.task.FormSubmission;
-import org.hito.command.SentForm;
 import org.hito.workflow.task.StartDrafts;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** What somebody has typed so far into a start form, by API; the form itself is always handed out blank. */
 @RestController
 @RequestMapping("/api/forms/{formId}/draft")
+@NotACommand(NotACommand.Reason.FORM_SUPPORT)
 class StartDraftApi {
 
     private final StartDrafts drafts;

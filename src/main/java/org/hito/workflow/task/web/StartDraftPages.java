@@ -1,6 +1,7 @@
 package org.hito.workflow.task.web;
 
 import java.util.Objects;
+import org.hito.command.NotACommand;
 import org.hito.form.FormBody;
 import org.hito.workflow.task.StartDrafts;
 import org.hito.workflow.task.TaskForms;
@@ -16,6 +17,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 
 /** The draft that the page of a start form keeps by itself. */
 @Controller
+@NotACommand(NotACommand.Reason.FORM_SUPPORT)
 class StartDraftPages {
 
     private final StartDrafts drafts;

@@ -2,6 +2,7 @@ package org.hito.workflow.task.web;
 
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.NotACommand;
 import org.hito.command.SentForm;
 import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
@@ -28,6 +29,7 @@ import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.node.ObjectNode;
 
 @RestController
+@NotACommand(NotACommand.Reason.TASK)
 class TaskApi {
 
     private static final int MAX_KEY = 200;
@@ -91,6 +93,7 @@ class TaskApi {
     }
 
     @PutMapping("/api/tasks/{id}/draft")
+    @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void draft(@PathVariable String id, @RequestBody SentForm sent) {
         handle.draft(id, data(id, sent));

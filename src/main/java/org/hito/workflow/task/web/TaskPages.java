@@ -4,6 +4,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import org.hito.command.NotACommand;
 import org.hito.form.FieldError;
 import org.hito.form.FormBody;
 import org.hito.form.FormData;
@@ -80,12 +81,6 @@ class TaskPages {
         return "inbox/inbox";
     }
 
-    @PostMapping("/inbox/notices/{id}/dismiss")
-    String dismiss(@PathVariable UUID id) {
-        notices.dismiss(id);
-        return "redirect:/inbox";
-    }
-
     @GetMapping("/tasks/{id}")
     String task(@PathVariable String id, Model model, Locale locale) {
         TaskPage.Shown shown = taskPage.show(id);
@@ -103,6 +98,7 @@ class TaskPages {
 
     /** Every button of the form: complete it, keep a draft, or change the page (a row more, a file less). */
     @PostMapping("/tasks/{id}")
+    @NotACommand(value = NotACommand.Reason.TASK, api = "POST /api/tasks/{id}/complete")
     String submit(
             @PathVariable String id,
             @RequestParam MultiValueMap<String, String> params,
@@ -162,6 +158,7 @@ class TaskPages {
 
     /** The draft that the page keeps by itself. */
     @PostMapping("/tasks/{id}/draft")
+    @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     ResponseEntity<Void> draft(@PathVariable String id, @RequestParam MultiValueMap<String, String> params) {
         keep(id, handle.form(id), TypedForm.plain(params));
         return ResponseEntity.noContent().build();
@@ -169,6 +166,7 @@ class TaskPages {
 
     /** The fields again, after an answer on which others depend. */
     @PostMapping("/tasks/{id}/fields")
+    @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     String fields(
             @PathVariable String id, @RequestParam MultiValueMap<String, String> params, Model model, Locale locale) {
         TaskPage.Shown shown = taskPage.show(id);
@@ -178,12 +176,14 @@ class TaskPages {
     }
 
     @PostMapping("/tasks/{id}/claim")
+    @NotACommand(NotACommand.Reason.TASK)
     String claim(@PathVariable String id) {
         handle.claim(id);
         return "redirect:/tasks/" + id;
     }
 
     @PostMapping("/tasks/{id}/give-back")
+    @NotACommand(value = NotACommand.Reason.TASK, api = "POST /api/tasks/{id}/unclaim")
     String giveBack(@PathVariable String id, RedirectAttributes flash) {
         handle.giveBack(id);
         flash.addFlashAttribute("notice", "inbox.given-back");

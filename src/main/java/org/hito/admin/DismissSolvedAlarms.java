@@ -1,0 +1,39 @@
+package org.hito.admin;
+
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.platform.Permission;
+import org.springframework.http.HttpStatus;
+
+/** Hides the alarms solved so far from the current user's start page. Only the audit log stores this, so that nobody can hide an alarm by editing a table. */
+@CommandRoute(
+        name = "dismiss-solved-alarms",
+        summary = "Hide the solved alarms from your start page",
+        page = "/audit/alarms/put-away",
+        operation = "solvedAlarm_putAway",
+        status = HttpStatus.NO_CONTENT)
+public class DismissSolvedAlarms implements ButtonCommand<None, None> {
+
+    private final SolvedAlarms alarms;
+    private final Trail trail;
+
+    DismissSolvedAlarms(SolvedAlarms alarms, Trail trail) {
+        this.alarms = alarms;
+        this.trail = trail;
+    }
+
+    @Override
+    public Permission permission(None none) {
+        return alarms.permission();
+    }
+
+    @Override
+    public None execute(None none) {
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, SolvedAlarms.PUT_AWAY));
+        return None.NONE;
+    }
+}

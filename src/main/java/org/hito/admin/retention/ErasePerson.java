@@ -1,0 +1,75 @@
+package org.hito.admin.retention;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.identity.SeatsOfPerson;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.http.HttpStatus;
+
+/** Erases the personal data of somebody with an account. */
+@CommandRoute(
+        name = "erase-person",
+        summary = "Erase a person's data, except what the law requires to be kept; this cannot be undone",
+        page = "/people/{id}/erasure",
+        operation = "keeping_erase",
+        status = HttpStatus.NO_CONTENT,
+        notice = "keeping.erased")
+public class ErasePerson implements InputCommand<PersonView, ErasePerson.Reason, None>, SubjectLoader<PersonView> {
+
+    /** @param ground the person's request, unless another one is named */
+    public record Reason(@Schema(implementation = Ground.class) @Nullable String ground) {}
+
+    private final PersonErasure accounts;
+    private final Erasure erasure;
+    private final People people;
+    private final ObjectProvider<SeatsOfPerson> seats;
+
+    ErasePerson(PersonErasure accounts, Erasure erasure, People people, ObjectProvider<SeatsOfPerson> seats) {
+        this.accounts = accounts;
+        this.erasure = erasure;
+        this.people = people;
+        this.seats = seats;
+    }
+
+    @Override
+    public PersonView find(Target target) {
+        return accounts.person(target.id("problem.person-not-found"));
+    }
+
+    @Override
+    public String page(PersonView person) {
+        return "/people/" + person.id();
+    }
+
+    @Override
+    public Permission permission(PersonView person) {
+        return people.permission(Role.ADMINISTRATOR);
+    }
+
+    /** A person who holds a seat must remain named in it. */
+    @Override
+    public Permission precondition(PersonView person) {
+        return Permission.granted()
+                .unless(people.current().id().equals(person.id()), () -> new StateMoved("problem.erasure-of-oneself"))
+                .unless(seats.stream().anyMatch(it -> !it.seatsOf(person.id()).isEmpty()), () -> new StateMoved("problem.erasure-in-office"));
+    }
+
+    @Override
+    public None execute(PersonView person, Reason input, InputCheck check) {
+        Ground ground = Ground.of(input.ground);
+        check.validate();
+        erasure.erase(AccountsToErase.KIND, person.id(), ground);
+        return None.NONE;
+    }
+}

@@ -1,0 +1,57 @@
+package org.hito.admin.retention;
+
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.platform.Permission;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+
+/** Ends a retention hold. */
+@CommandRoute(
+        name = "lift-retention-hold",
+        summary = "Lift a retention hold",
+        page = "/retention/holds/{id}/lift",
+        operation = "keeping_lift",
+        status = HttpStatus.NO_CONTENT,
+        notice = "keeping.hold.lifted")
+public class LiftRetentionHold implements InputCommand<UUID, LiftRetentionHold.Lifting, None>, SubjectLoader<UUID> {
+
+    public record Lifting(@Nullable String grounds) {}
+
+    private final CaseHolds holds;
+    private final People people;
+
+    LiftRetentionHold(CaseHolds holds, People people) {
+        this.holds = holds;
+        this.people = people;
+    }
+
+    @Override
+    public UUID find(Target target) {
+        return target.id("problem.hold-not-found");
+    }
+
+    @Override
+    public String page(UUID hold) {
+        return "/retention";
+    }
+
+    @Override
+    public Permission permission(UUID hold) {
+        return people.permission(Role.ADMINISTRATOR);
+    }
+
+    @Override
+    public None execute(UUID hold, Lifting input, InputCheck check) {
+        holds.lift(hold, Objects.requireNonNullElse(input.grounds, ""));
+        return None.NONE;
+    }
+}

@@ -1,0 +1,48 @@
+package org.hito.admin.retention;
+
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.platform.Permission;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+
+/** Stops erasure for a case. */
+@CommandRoute(
+        name = "set-retention-hold",
+        summary = "Stop the erasure of one person or contact, or of everything",
+        page = "/retention/holds",
+        operation = "keeping_hold",
+        status = HttpStatus.CREATED,
+        notice = "keeping.hold.set",
+        back = "/retention")
+public class SetRetentionHold implements InputCommand<None, SetRetentionHold.NewHold, SetRetentionHold.MadeHold> {
+
+    /** @param about a person or contact, or null for everything */
+    public record NewHold(@Nullable UUID about, @Nullable String grounds) {}
+
+    public record MadeHold(UUID id) {}
+
+    private final CaseHolds holds;
+    private final People people;
+
+    SetRetentionHold(CaseHolds holds, People people) {
+        this.holds = holds;
+        this.people = people;
+    }
+
+    @Override
+    public Permission permission(None none) {
+        return people.permission(Role.ADMINISTRATOR);
+    }
+
+    @Override
+    public MadeHold execute(None none, NewHold input, InputCheck check) {
+        return new MadeHold(holds.set(input.about, Objects.requireNonNullElse(input.grounds, "")));
+    }
+}

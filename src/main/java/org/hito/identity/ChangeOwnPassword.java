@@ -1,0 +1,67 @@
+package org.hito.identity;
+
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.platform.Permission;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+
+/** Changes the current user's password, revokes all their tokens and ends their other sessions. It has no surrounding transaction, because the throttle must count a failed attempt. */
+@CommandRoute(
+        name = "change-own-password",
+        summary = "Change your password, which revokes all your tokens",
+        page = "/me/password",
+        api = "PUT /api/me/password",
+        operation = "myPassword_change",
+        status = HttpStatus.NO_CONTENT,
+        customPage = true,
+        transactional = false)
+@OpenToFirms
+public class ChangeOwnPassword implements InputCommand<ChangeOwnPassword.Session, ChangeOwnPassword.Change, None>, SubjectLoader<ChangeOwnPassword.Session> {
+
+    private static final String SESSION = "session";
+
+    /** @param id null for an API call */
+    public record Session(@Nullable String id) {}
+
+    public record Change(@Nullable String current, @Nullable String password) {}
+
+    private final PasswordChange passwords;
+
+    ChangeOwnPassword(PasswordChange passwords) {
+        this.passwords = passwords;
+    }
+
+    /** The target of a change in a browser, whose session stays open. */
+    public static Target inSession(String id) {
+        return Target.of((UUID) null).with(SESSION, id);
+    }
+
+    @Override
+    public Session find(Target target) {
+        return new Session(target.variables().get(SESSION));
+    }
+
+    @Override
+    public String page(Session session) {
+        return "/me";
+    }
+
+    /** The effect verifies the current password. */
+    @Override
+    public Permission permission(Session session) {
+        return Permission.granted();
+    }
+
+    @Override
+    public None execute(Session session, Change input, InputCheck check) {
+        passwords.own(Objects.requireNonNullElse(input.current, ""), Objects.requireNonNullElse(input.password, ""), session.id);
+        return None.NONE;
+    }
+}

@@ -1,0 +1,45 @@
+package org.hito.identity;
+
+import org.hito.audit.Trail;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
+import org.springframework.http.HttpStatus;
+
+/** Signs a person out of all browsers. */
+@CommandRoute(
+        name = "end-person-sessions",
+        summary = "End all sessions of a person",
+        page = "/people/{id:uuid}/sessions/end",
+        api = "DELETE /api/people/{id:uuid}/sessions",
+        operation = "people_endSessions",
+        status = HttpStatus.NO_CONTENT,
+        notice = "identity.person.sessions-ended")
+public class EndPersonSessions implements ButtonCommand<PersonId, None> {
+
+    private final PersonRepository accounts;
+    private final OpenSessions sessions;
+    private final People people;
+    private final Trail trail;
+
+    EndPersonSessions(PersonRepository accounts, OpenSessions sessions, People people, Trail trail) {
+        this.accounts = accounts;
+        this.sessions = sessions;
+        this.people = people;
+        this.trail = trail;
+    }
+
+    @Override
+    public Permission permission(PersonId id) {
+        return people.permission(Role.ADMINISTRATOR);
+    }
+
+    @Override
+    public None execute(PersonId id) {
+        Person person = accounts.findById(id.value()).orElseThrow(() -> new NotFound("problem.person-not-found"));
+        trail.record(PeopleRegister.entry("identity.sessions-ended", person).with("sessions", sessions.endAll(person.username)));
+        return None.NONE;
+    }
+}

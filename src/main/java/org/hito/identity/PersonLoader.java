@@ -1,0 +1,32 @@
+package org.hito.identity;
+
+import org.hito.command.ApiView;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.springframework.stereotype.Component;
+
+/** Reads the subject of commands on an account, and shows the account in their API responses. */
+@Component
+class PersonLoader implements SubjectLoader<PersonId>, ApiView<PersonId, PeopleDirectory.Detail> {
+
+    private final PeopleDirectory directory;
+
+    PersonLoader(PeopleDirectory directory) {
+        this.directory = directory;
+    }
+
+    @Override
+    public PersonId find(Target target) {
+        return new PersonId(target.id("problem.person-not-found"));
+    }
+
+    @Override
+    public String page(PersonId person) {
+        return "/people/" + person.value();
+    }
+
+    @Override
+    public PeopleDirectory.Detail view(PersonId person) {
+        return directory.detail(person.value());
+    }
+}

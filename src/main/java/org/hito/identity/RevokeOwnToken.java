@@ -1,0 +1,54 @@
+package org.hito.identity;
+
+import java.util.UUID;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.Permission;
+import org.springframework.http.HttpStatus;
+
+/** Revokes one of the current user's API tokens. */
+@CommandRoute(
+        name = "revoke-own-token",
+        summary = "Revoke one of your tokens",
+        page = "/me/tokens/{id:uuid}/revoke",
+        api = "DELETE /api/tokens/{id:uuid}",
+        operation = "token_revoke",
+        status = HttpStatus.NO_CONTENT,
+        notice = "identity.token.revoked")
+@OpenToFirms
+public class RevokeOwnToken implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
+
+    private final Tokens tokens;
+    private final CurrentActor currentActor;
+
+    RevokeOwnToken(Tokens tokens, CurrentActor currentActor) {
+        this.tokens = tokens;
+        this.currentActor = currentActor;
+    }
+
+    @Override
+    public UUID find(Target target) {
+        return target.id("problem.token-not-found");
+    }
+
+    @Override
+    public String page(UUID token) {
+        return "/me";
+    }
+
+    /** Another person's token is not found. */
+    @Override
+    public Permission permission(UUID token) {
+        return Permission.granted();
+    }
+
+    @Override
+    public None execute(UUID token) {
+        tokens.revoke(currentActor.person(), token);
+        return None.NONE;
+    }
+}

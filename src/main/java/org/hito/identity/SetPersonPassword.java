@@ -1,0 +1,44 @@
+package org.hito.identity;
+
+import java.util.Objects;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.platform.Permission;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+
+/** Sets another person's password. The password is hashed before the transaction begins. */
+@CommandRoute(
+        name = "set-person-password",
+        summary = "Set a person's password",
+        page = "/people/{id:uuid}/password",
+        api = "PUT /api/people/{id:uuid}/password",
+        operation = "people_setPassword",
+        status = HttpStatus.NO_CONTENT,
+        customPage = true,
+        transactional = false)
+public class SetPersonPassword implements InputCommand<PersonId, SetPersonPassword.NewPassword, None> {
+
+    public record NewPassword(@Nullable String password) {}
+
+    private final PasswordChange passwords;
+    private final People people;
+
+    SetPersonPassword(PasswordChange passwords, People people) {
+        this.passwords = passwords;
+        this.people = people;
+    }
+
+    @Override
+    public Permission permission(PersonId person) {
+        return people.permission(Role.ADMINISTRATOR);
+    }
+
+    @Override
+    public None execute(PersonId person, NewPassword input, InputCheck check) {
+        passwords.byAdministrator(person.value(), Objects.requireNonNullElse(input.password, ""));
+        return None.NONE;
+    }
+}

@@ -1,0 +1,148 @@
+package org.hito.identity.invitation;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.identity.AccountMail;
+import org.hito.identity.IdentitySettings;
+import org.hito.identity.People;
+import org.hito.identity.PeopleRegister;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.identity.SeatsToFill;
+import org.hito.identity.SecretToken;
+import org.hito.platform.Cursor;
+import org.hito.platform.NotFound;
+import org.hito.platform.PageOf;
+import org.hito.platform.StateMoved;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/**
+ * Lists and sends invitations. An invitation is an account with roles, an optional seat and a one-time link. The link is sent by
+ * mail; without a mail server or an address, the administrator hands it over.
+ */
+@Component
+public class PersonInvitations {
+
+    private static final String EVENT = "identity.person-invited";
+
+    private final InvitationTable table;
+    private final InvitationRules rules;
+    private final Usernames usernames;
+    private final PeopleRegister register;
+    private final People people;
+    private final ObjectProvider<SeatsToFill> seats;
+    private final AccountMail mail;
+    private final Trail trail;
+    private final IdentitySettings settings;
+    private final Clock clock;
+
+    PersonInvitations(
+            InvitationTable table,
+            InvitationRules rules,
+            Usernames usernames,
+            PeopleRegister register,
+            People people,
+            ObjectProvider<SeatsToFill> seats,
+            AccountMail mail,
+            Trail trail,
+            IdentitySettings settings,
+            Clock clock) {
+        this.table = table;
+        this.rules = rules;
+        this.usernames = usernames;
+        this.register = register;
+        this.people = people;
+        this.seats = seats;
+        this.mail = mail;
+        this.trail = trail;
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    /**
+     * @param seat vacant one that the person takes, or null
+     * @param language of the letter and of those to come, es or en; null for Spanish
+     */
+    public record NewInvitation(
+            String displayName, String email, Set<Role> roles, @Nullable UUID seat, @Nullable String language) {}
+
+    /** @param path of the page where the invitation is taken up, null where a mail tells it */
+    public record Sent(UUID person, String username, @Nullable String path, Instant expiresAt) {}
+
+    /** Whether links go by mail. */
+    public boolean byMail() {
+        return mail.leaves();
+    }
+
+    public List<SeatsToFill.VacantSeat> vacantSeats() {
+        people.require(Role.ADMINISTRATOR);
+        return rules.vacantSeats();
+    }
+
+    /** Newest first. */
+    public PageOf<Invitation> page(@Nullable String after, int limit) {
+        if (!people.current().has(Role.AUDITOR)) {
+            people.require(Role.ADMINISTRATOR);
+        }
+        return PageOf.cut(
+                table.page(Cursor.parse(after, 2), limit + 1), limit, it -> Cursor.of(it.madeAt(), it.person()));
+    }
+
+    Sent invite(NewInvitation asked) {
+        rules.check(asked).enforce();
+        UUID seat = asked.seat();
+        UUID person = register.add(new PeopleRegister.NewPerson(
+                usernames.free(asked.displayName(), asked.email()),
+                asked.displayName(),
+                asked.email(),
+                rules.rolesWith(asked)));
+        if (seat != null) {
+            seats.forEach(it -> it.give(seat, person));
+        }
+        return send(person, asked.email().isBlank(), asked.language());
+    }
+
+    Invitation open(UUID person) {
+        Invitation invitation = table.of(person).orElseThrow(() -> new NotFound("problem.invitation-not-found"));
+        if (!invitation.open()) {
+            throw StateMoved.slip("problem.invitation-taken-up");
+        }
+        return invitation;
+    }
+
+    Sent send(UUID id, boolean byHand, @Nullable String language) {
+        PersonView person = people.find(id).orElseThrow();
+        PersonView by = people.current();
+        String token = SecretToken.random();
+        Instant expires = clock.instant().plus(settings.invitationLifetime());
+        boolean mailed = mail.leaves() && !byHand;
+        table.put(id, token, by.id(), expires, mailed);
+        trail.record(entry(EVENT, person.displayName(), id).with("until", expires.toString()));
+        String path = "/invitation?token=" + token;
+        if (mailed) {
+            mail.write(
+                    id,
+                    language == null ? null : Locale.forLanguageTag(language),
+                    "identity.invitation.letter",
+                    Map.of("by", by.displayName(), "username", person.username(), "until", expires.toString()),
+                    path);
+        }
+        return new Sent(id, person.username(), mailed ? null : path, expires);
+    }
+
+    static TrailEntry entry(String event, String name, UUID person) {
+        return TrailEntry.of(AuditStream.SYSTEM, event)
+                .with("person", person.toString())
+                .with("name", name);
+    }
+}

@@ -1,0 +1,52 @@
+package org.hito.identity.invitation;
+
+import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.identity.People;
+import org.hito.identity.PeopleRegister;
+import org.hito.identity.PersonId;
+import org.hito.identity.Role;
+import org.hito.platform.Permission;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+
+/** Replaces an invitation's link with a new one. This also reopens a withdrawn invitation. */
+@CommandRoute(
+        name = "renew-person-invitation",
+        summary = "Replace an invitation's link",
+        page = "/invitations/{id:uuid}/again",
+        operation = "invitation_again",
+        status = HttpStatus.CREATED,
+        customPage = true)
+public class RenewPersonInvitation implements InputCommand<PersonId, RenewPersonInvitation.AnotherLink, PersonInvitations.Sent> {
+
+    /** @param byHand whether the response contains the link instead of a mail */
+    public record AnotherLink(@Nullable Boolean byHand) {}
+
+    private final PersonInvitations invitations;
+    private final PeopleRegister register;
+    private final People people;
+
+    RenewPersonInvitation(PersonInvitations invitations, PeopleRegister register, People people) {
+        this.invitations = invitations;
+        this.register = register;
+        this.people = people;
+    }
+
+    @Override
+    public Permission permission(PersonId id) {
+        return people.permission(Role.ADMINISTRATOR);
+    }
+
+    @Override
+    public PersonInvitations.Sent execute(PersonId id, AnotherLink input, InputCheck check) {
+        UUID person = id.value();
+        Invitation before = invitations.open(person);
+        if (before.state() == Invitation.State.WITHDRAWN) {
+            register.change(person, new PeopleRegister.Change(null, null, null, true, null));
+        }
+        return invitations.send(person, Boolean.TRUE.equals(input.byHand) || before.email() == null, null);
+    }
+}

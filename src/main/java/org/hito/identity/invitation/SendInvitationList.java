@@ -1,0 +1,71 @@
+package org.hito.identity.invitation;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.springframework.http.HttpStatus;
+
+/** Invites everybody on an uploaded list whose line is valid, and discards the list. */
+@CommandRoute(
+        name = "send-invitation-list",
+        summary = "Invite everybody who is ready; only this response contains the links that are not sent by mail",
+        page = "/invitations/lists/{id:uuid}/send",
+        api = "POST /api/invitation-lists/{id:uuid}/send",
+        operation = "invitationList_send",
+        status = HttpStatus.CREATED,
+        query = "language=es",
+        customPage = true)
+public class SendInvitationList implements ButtonCommand<SendInvitationList.Mailing, List<SendInvitationList.InvitedOfList>>, SubjectLoader<SendInvitationList.Mailing> {
+
+    /** @param language of the mails: es or en */
+    public record Mailing(UUID list, String language) {}
+
+    public record InvitedOfList(String displayName, PersonInvitations.Sent sent) {}
+
+    private final InviteList lists;
+    private final ListTable table;
+    private final PersonInvitations invitations;
+    private final People people;
+
+    SendInvitationList(InviteList lists, ListTable table, PersonInvitations invitations, People people) {
+        this.lists = lists;
+        this.table = table;
+        this.invitations = invitations;
+        this.people = people;
+    }
+
+    @Override
+    public Mailing find(Target target) {
+        String language = target.parameter("language");
+        return new Mailing(target.id("problem.not-found"), language == null || language.isEmpty() ? "es" : language);
+    }
+
+    @Override
+    public String page(Mailing mailing) {
+        return "/invitations";
+    }
+
+    @Override
+    public Permission permission(Mailing mailing) {
+        return people.permission(Role.ADMINISTRATOR);
+    }
+
+    @Override
+    public List<InvitedOfList> execute(Mailing mailing) {
+        PeopleList list = lists.read(mailing.list);
+        if (list.ready().isEmpty()) {
+            throw StateMoved.slip("problem.people-list-nobody");
+        }
+        table.drop(mailing.list);
+        return list.ready().stream()
+                .map(it -> new InvitedOfList(it.displayName(), invitations.invite(new PersonInvitations.NewInvitation(it.displayName(), it.email(), it.roles(), null, mailing.language))))
+                .toList();
+    }
+}

@@ -1,0 +1,64 @@
+package org.hito.identity.invitation;
+
+import java.util.UUID;
+import org.hito.audit.Trail;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.identity.People;
+import org.hito.identity.PeopleRegister;
+import org.hito.identity.PersonId;
+import org.hito.identity.Role;
+import org.hito.identity.SeatsToFill;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.http.HttpStatus;
+
+/** Disables an invitation's link, closes the account and vacates the reserved seat. */
+@CommandRoute(
+        name = "withdraw-person-invitation",
+        summary = "Withdraw an invitation",
+        page = "/invitations/{id:uuid}/withdraw",
+        api = "DELETE /api/invitations/{id:uuid}",
+        operation = "invitation_withdraw",
+        status = HttpStatus.NO_CONTENT,
+        notice = "identity.invitation.withdrawn",
+        back = "/invitations")
+public class WithdrawPersonInvitation implements ButtonCommand<PersonId, None> {
+
+    private final PersonInvitations invitations;
+    private final InvitationTable table;
+    private final PeopleRegister register;
+    private final ObjectProvider<SeatsToFill> seats;
+    private final People people;
+    private final Trail trail;
+
+    WithdrawPersonInvitation(PersonInvitations invitations, InvitationTable table, PeopleRegister register, ObjectProvider<SeatsToFill> seats, People people, Trail trail) {
+        this.invitations = invitations;
+        this.table = table;
+        this.register = register;
+        this.seats = seats;
+        this.people = people;
+        this.trail = trail;
+    }
+
+    @Override
+    public Permission permission(PersonId id) {
+        return people.permission(Role.ADMINISTRATOR);
+    }
+
+    @Override
+    public None execute(PersonId id) {
+        UUID person = id.value();
+        Invitation invitation = invitations.open(person);
+        if (invitation.state() == Invitation.State.WITHDRAWN) {
+            throw StateMoved.slip("problem.invitation-withdrawn");
+        }
+        table.withdrawn(person);
+        seats.forEach(it -> it.vacate(person));
+        trail.record(PersonInvitations.entry("identity.invitation-withdrawn", invitation.displayName(), person));
+        register.change(person, new PeopleRegister.Change(null, null, null, false, null));
+        return None.NONE;
+    }
+}

@@ -1,0 +1,54 @@
+package org.hito.identity.passkey;
+
+import org.hito.audit.Trail;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.identity.People;
+import org.hito.identity.PersonId;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.springframework.http.HttpStatus;
+
+/** Removes all passkeys of a person who has lost their device. Another administrator must do it. */
+@CommandRoute(
+        name = "reset-passkeys",
+        summary = "Remove all passkeys of a person",
+        page = "/people/{id:uuid}/passkeys/remove",
+        api = "DELETE /api/people/{id:uuid}/passkeys",
+        operation = "passkey_takeAll",
+        status = HttpStatus.NO_CONTENT,
+        notice = "identity.passkeys.taken")
+public class ResetPasskeys implements ButtonCommand<PersonId, None> {
+
+    private final PasskeyTable table;
+    private final People people;
+    private final Trail trail;
+
+    ResetPasskeys(PasskeyTable table, People people, Trail trail) {
+        this.table = table;
+        this.people = people;
+        this.trail = trail;
+    }
+
+    @Override
+    public Permission permission(PersonId id) {
+        return people.permission(Role.ADMINISTRATOR)
+                .unless(people.current().id().equals(id.value()), () -> new NotAllowed("problem.passkeys-of-ones-own"));
+    }
+
+    @Override
+    public None execute(PersonId id) {
+        PersonView person = people.find(id.value()).orElseThrow(() -> new NotFound("problem.person-not-found"));
+        if (table.of(person.id()).isEmpty()) {
+            throw new StateMoved("problem.passkeys-none");
+        }
+        table.remove(person.id(), null);
+        trail.record(Passkeys.entry("identity.passkeys-taken", person));
+        return None.NONE;
+    }
+}

@@ -1,0 +1,82 @@
+package org.hito.identity.provider;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.identity.OpenToFirms;
+import org.hito.identity.PeopleByRule;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.springframework.http.HttpStatus;
+
+/** Unlinks an account at an identity provider and removes the roles that came with it. The only way to sign in cannot be unlinked. */
+@CommandRoute(
+        name = "unlink-account",
+        summary = "Unlink one of your accounts at an identity provider",
+        page = "/me/accounts/{id:uuid}/leave",
+        api = "DELETE /api/me/accounts/{id:uuid}",
+        operation = "myAccounts_leaveAccount",
+        status = HttpStatus.NO_CONTENT,
+        notice = "identity.elsewhere.left")
+@OpenToFirms
+public class UnlinkAccount implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
+
+    private final JoinedAccounts accounts;
+    private final Providers providers;
+    private final PeopleByRule byRule;
+    private final CurrentActor currentActor;
+    private final Trail trail;
+
+    UnlinkAccount(JoinedAccounts accounts, Providers providers, PeopleByRule byRule, CurrentActor currentActor, Trail trail) {
+        this.accounts = accounts;
+        this.providers = providers;
+        this.byRule = byRule;
+        this.currentActor = currentActor;
+        this.trail = trail;
+    }
+
+    @Override
+    public UUID find(Target target) {
+        return target.id("problem.account-not-found");
+    }
+
+    @Override
+    public String page(UUID id) {
+        return "/me/accounts";
+    }
+
+    /** Another person's account is not found. */
+    @Override
+    public Permission permission(UUID id) {
+        return Permission.granted();
+    }
+
+    @Override
+    public None execute(UUID id) {
+        UUID person = currentActor.person();
+        List<JoinedAccounts.Joined> mine = accounts.of(person);
+        JoinedAccounts.Joined account = mine.stream()
+                .filter(it -> it.id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> new NotFound("problem.account-not-found"));
+        if (mine.size() == 1 && !byRule.hasPassword(person)) {
+            throw new StateMoved("problem.only-way-in");
+        }
+        byRule.follow(person, accounts.roles(id), Map.of());
+        accounts.remove(id);
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "identity.account-left")
+                .with("person", person.toString())
+                .with("provider", providers.name(account.provider())));
+        return None.NONE;
+    }
+}

@@ -1,0 +1,80 @@
+package org.hito.notification;
+
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.hito.command.ApiView;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.Target;
+import org.hito.platform.BadInput;
+import org.hito.platform.Permission;
+import org.jspecify.annotations.Nullable;
+
+/** Sets how often the current user receives each kind of mail, and in which language. */
+@CommandRoute(
+        name = "choose-notifications",
+        summary = "Choose which mails you receive, and their language",
+        page = "/me/notifications",
+        api = "PUT /api/me/notifications",
+        operation = "choice_choose",
+        notice = "notification.choices.saved",
+        back = "/me/notifications")
+public class ChooseNotifications implements InputCommand<None, ChooseNotifications.Wanted, None>, ApiView<None, Choices.NotificationChoices> {
+
+    /**
+     * @param language es or en; null leaves it unchanged
+     * @param kinds AT_ONCE, DAILY or NEVER by kind; other kinds are unchanged
+     */
+    public record Wanted(@Nullable String language, @Nullable Map<String, String> kinds) {}
+
+    private final Choices choices;
+    private final Kinds kinds;
+
+    ChooseNotifications(Choices choices, Kinds kinds) {
+        this.choices = choices;
+        this.kinds = kinds;
+    }
+
+    @Override
+    public Permission permission(None none) {
+        return Permission.granted();
+    }
+
+    /** The page has one field for each kind, and always sends the language. */
+    @Override
+    public Wanted fromPage(Target target) {
+        Map<String, String> chosen = new LinkedHashMap<>();
+        for (String kind : kinds.names()) {
+            String frequency = target.parameter(kind);
+            if (frequency != null) {
+                chosen.put(kind, frequency);
+            }
+        }
+        return new Wanted(Objects.requireNonNullElse(target.parameter("language"), ""), chosen);
+    }
+
+    @Override
+    public None execute(None none, Wanted input, InputCheck check) {
+        Map<String, Frequency> chosen = new LinkedHashMap<>();
+        Objects.requireNonNullElse(input.kinds, Map.<String, String>of())
+                .forEach((kind, frequency) -> chosen.put(kind, frequency(frequency)));
+        choices.choose(input.language, chosen);
+        return None.NONE;
+    }
+
+    @Override
+    public Choices.NotificationChoices view(None none) {
+        return choices.mine();
+    }
+
+    private static Frequency frequency(@Nullable String text) {
+        return Arrays.stream(Frequency.values())
+                .filter(it -> it.name().equals(text))
+                .findFirst()
+                .orElseThrow(() -> new BadInput("problem.notification-frequency"));
+    }
+}

@@ -1,0 +1,52 @@
+package org.hito.notification;
+
+import java.time.Clock;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.platform.Permission;
+
+/** Queues all failed mails for another attempt now. */
+@CommandRoute(
+        name = "retry-all-mails",
+        summary = "Retry all failed mails",
+        page = "/mail-queue/retry",
+        operation = "mailQueue_retryAll",
+        notice = "notification.queue.retried",
+        back = "/mail-queue")
+public class RetryAllMails implements ButtonCommand<None, RetryAllMails.Retried> {
+
+    /** @param retried the number of mails that were queued again */
+    public record Retried(int retried) {}
+
+    private final MailTable mails;
+    private final OutboxTable outbox;
+    private final People people;
+    private final Trail trail;
+    private final Clock clock;
+
+    RetryAllMails(MailTable mails, OutboxTable outbox, People people, Trail trail, Clock clock) {
+        this.mails = mails;
+        this.outbox = outbox;
+        this.people = people;
+        this.trail = trail;
+        this.clock = clock;
+    }
+
+    @Override
+    public Permission permission(None none) {
+        return people.permission(Role.ADMINISTRATOR);
+    }
+
+    @Override
+    public Retried execute(None none) {
+        int count = mails.retry(null, clock.instant()) + outbox.retry(clock.instant());
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "notification.all-retried").with("count", count));
+        return new Retried(count);
+    }
+}

@@ -1,0 +1,68 @@
+package org.hito.notification;
+
+import java.time.Clock;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+
+/** Queues an unsent mail for another attempt now. */
+@CommandRoute(
+        name = "retry-mail",
+        summary = "Retry an unsent mail",
+        page = "/mail-queue/{id:uuid}/retry",
+        api = "POST /api/mail-queue/mails/{id:uuid}/retry",
+        operation = "mailQueue_retry",
+        notice = "notification.queue.retried")
+public class RetryMail implements ButtonCommand<UUID, MailQueue.QueuedMail>, SubjectLoader<UUID> {
+
+    private final MailQueue queue;
+    private final MailTable mails;
+    private final People people;
+    private final Trail trail;
+    private final Clock clock;
+
+    RetryMail(MailQueue queue, MailTable mails, People people, Trail trail, Clock clock) {
+        this.queue = queue;
+        this.mails = mails;
+        this.people = people;
+        this.trail = trail;
+        this.clock = clock;
+    }
+
+    @Override
+    public UUID find(Target target) {
+        return target.id("problem.mail-not-found");
+    }
+
+    @Override
+    public String page(UUID id) {
+        return "/mail-queue";
+    }
+
+    @Override
+    public Permission permission(UUID id) {
+        return people.permission(Role.ADMINISTRATOR);
+    }
+
+    @Override
+    public MailQueue.QueuedMail execute(UUID id) {
+        Mail mail = mails.find(id).orElseThrow(() -> new NotFound("problem.mail-not-found"));
+        if (mail.state() == Mail.State.SENT) {
+            throw StateMoved.slip("problem.mail-sent");
+        }
+        mails.retry(id, clock.instant());
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "notification.retried")
+                .with("mail", id.toString()));
+        return queue.line(mails.find(id).orElse(mail));
+    }
+}

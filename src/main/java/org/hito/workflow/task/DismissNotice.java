@@ -1,0 +1,49 @@
+package org.hito.workflow.task;
+
+import java.util.UUID;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.platform.Permission;
+import org.springframework.http.HttpStatus;
+
+/** Removes a notice from the current user's inbox. */
+@CommandRoute(
+        name = "dismiss-notice",
+        summary = "Remove a notice from your inbox",
+        page = "/inbox/notices/{id:uuid}/dismiss",
+        api = "POST /api/notices/{id}/dismiss",
+        operation = "notice_dismiss",
+        status = HttpStatus.NO_CONTENT)
+public class DismissNotice implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
+
+    private final Notices notices;
+
+    DismissNotice(Notices notices) {
+        this.notices = notices;
+    }
+
+    @Override
+    public UUID find(Target target) {
+        return target.id("problem.notice-not-found");
+    }
+
+    @Override
+    public String page(UUID notice) {
+        return "/inbox";
+    }
+
+    /** A notice that is addressed to others is not found. */
+    @Override
+    public Permission permission(UUID notice) {
+        return Permission.granted();
+    }
+
+    @Override
+    public None execute(UUID notice) {
+        notices.dismiss(notice);
+        return None.NONE;
+    }
+}
