@@ -1,5 +1,6 @@
 package org.hito.command;
 
+import io.swagger.v3.oas.models.media.StringSchema;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.PathItem;
@@ -56,10 +57,8 @@ class CommandOperations implements GlobalOpenApiCustomizer {
                 operation.addParametersItem(new PathParameter().name(name).schema(schema(type, document))));
         for (String declaration : route.query()) {
             String[] parts = declaration.split("=", 2);
-            Schema<?> text = schema(String.class, document);
-            if (parts.length == 2) {
-                text.setDefault(parts[1]);
-            }
+            // The resolved schema is shared by all string parameters, so a default needs a schema of its own.
+            Schema<?> text = parts.length == 2 ? new StringSchema()._default(parts[1]) : schema(String.class, document);
             operation.addParametersItem(new QueryParameter().name(parts[0]).required(false).schema(text));
         }
         Class<?> body = bodyType(definition);
