@@ -1,5 +1,6 @@
 package org.hito.command;
 
+import io.swagger.v3.oas.models.media.StringSchema;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.PathItem;
@@ -54,8 +55,11 @@ class CommandOperations implements GlobalOpenApiCustomizer {
                 .addTagsItem(ApiConventions.tag(definition.type()));
         definition.api().variables().forEach((name, type) ->
                 operation.addParametersItem(new PathParameter().name(name).schema(schema(type, document))));
-        for (String name : route.query()) {
-            operation.addParametersItem(new QueryParameter().name(name).required(false).schema(schema(String.class, document)));
+        for (String declaration : route.query()) {
+            String[] parts = declaration.split("=", 2);
+            // The resolved schema is shared by all string parameters, so a default needs a schema of its own.
+            Schema<?> text = parts.length == 2 ? new StringSchema()._default(parts[1]) : schema(String.class, document);
+            operation.addParametersItem(new QueryParameter().name(parts[0]).required(false).schema(text));
         }
         Class<?> body = bodyType(definition);
         if (body != null) {

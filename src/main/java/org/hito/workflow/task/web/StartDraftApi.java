@@ -1,6 +1,7 @@
 package org.hito.workflow.task.web;
 
 import java.util.UUID;
+import org.hito.command.NotACommand;
 import org.hito.command.SentForm;
 import org.hito.platform.NotFound;
 import org.hito.platform.past.Timeless;
@@ -22,6 +23,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** What somebody has typed so far into a start form, by API; the form itself is always handed out blank. */
 @RestController
 @RequestMapping("/api/forms/{formId}/draft")
+@NotACommand(NotACommand.Reason.FORM_SUPPORT)
 class StartDraftApi {
 
     private final StartDrafts drafts;
