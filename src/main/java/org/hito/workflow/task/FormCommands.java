@@ -76,12 +76,6 @@ public class FormCommands {
                 }
             }
         }
-        // LEGACY-BEGIN
-        if (missing == null) {
-            return (toFillIn ? forms.getObject().offered(formId, subject) : forms.getObject().start(formId, subject))
-                    .orElseThrow(() -> new NotFound("problem.form-not-found"));
-        }
-        // LEGACY-END
         throw missing == null ? new NotFound("problem.form-not-found") : missing;
     }
 

@@ -94,16 +94,6 @@ public class FormSubmission {
                         .toList());
     }
 
-    /**
-     * Begins to read an act that has no form.
-     *
-     * @param name of the act, for the record
-     * @param others what came with it and has no place in it
-     */
-    public Act act(String name, @Nullable Map<String, ?> others) {
-        return new Act(name, others == null ? Set.of() : others.keySet(), this);
-    }
-
     /** What was sent, asked for only when the caller may see the task. */
     static ObjectNode required(@Nullable ObjectNode data) {
         if (data == null) {

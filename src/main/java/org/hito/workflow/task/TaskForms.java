@@ -152,7 +152,6 @@ public class TaskForms {
     private final KnownAnswers knownAnswers;
     private final JsonMapper json;
     private final Map<String, FormHandler<?>> handlers;
-    private final Map<String, StartForm> startForms;
     private final Map<String, FormSchema> translated = new ConcurrentHashMap<>();
 
     TaskForms(
@@ -161,15 +160,13 @@ public class TaskForms {
             FormSubmission submission,
             KnownAnswers knownAnswers,
             JsonMapper json,
-            List<FormHandler<?>> handlers,
-            List<StartForm> startForms) {
+            List<FormHandler<?>> handlers) {
         this.forms = forms;
         this.texts = texts;
         this.submission = submission;
         this.knownAnswers = knownAnswers;
         this.json = json;
         this.handlers = handlers.stream().collect(Collectors.toMap(FormHandler::formId, Function.identity()));
-        this.startForms = startForms.stream().collect(Collectors.toMap(StartForm::formId, Function.identity()));
     }
 
     /** Whether all that followed from a form follows again from other answers. */
@@ -256,26 +253,6 @@ public class TaskForms {
     /** The newest version of a command's form, with its initial data and options. */
     Handed blank(String formId, FormPrefill prefill, @Nullable UUID about) {
         return handed(forms.latest(formId), prefill, json.createObjectNode(), null, new Topic(about, null), NOTHING);
-    }
-
-    /** A start form, for those who may begin what it begins. */
-    public Optional<Handed> start(String formId, @Nullable UUID about) {
-        return Optional.ofNullable(startForms.get(formId))
-                .map(it -> handed(
-                        forms.latest(formId),
-                        it.prefill(about),
-                        json.createObjectNode(),
-                        null,
-                        new Topic(about, null),
-                        NOTHING));
-    }
-
-    /** The same, while what it begins can begin now. */
-    public Optional<Handed> offered(String formId, @Nullable UUID about) {
-        Optional<Handed> handed = start(formId, about);
-        handed.ifPresent(it ->
-                Objects.requireNonNull(startForms.get(formId)).permission(about).require());
-        return handed;
     }
 
     /** A form that was filled in before, with those answers. */
