@@ -84,7 +84,7 @@ public class SolvedAlarms implements EarlierFacts {
     public List<TrailEntry> entries() {
         return jdbc.sql(
                         """
-                        SELECT a.person, p.display_name, a.until FROM upkeep_alarms_put_away a JOIN person p ON p.id = a.person
+                        SELECT a.person, p.display_name, a.until FROM upkeep_alarms_put_away a JOIN person_view p ON p.id = a.person
                         ORDER BY a.until, a.person
                         """)
                 .query((row, n) -> TrailEntry.of(AuditStream.SYSTEM, PUT_AWAY_BEFORE)

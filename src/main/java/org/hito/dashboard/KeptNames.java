@@ -29,7 +29,7 @@ class KeptNames {
     Map<UUID, String> of(Set<UUID> ids) {
         Map<UUID, String> found = new HashMap<>();
         if (!ids.isEmpty()) {
-            jdbc.sql("SELECT id, institution FROM council_seat WHERE id = ANY (:ids)")
+            jdbc.sql("SELECT id, institution FROM council_seat_view WHERE id = ANY (:ids)")
                     .param("ids", ids.toArray(UUID[]::new))
                     .query(row -> {
                         found.put(row.getObject(1, UUID.class), row.getString(2));

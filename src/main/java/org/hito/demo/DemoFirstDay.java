@@ -35,7 +35,7 @@ class DemoFirstDay implements SmartLifecycle {
     @Override
     public void start() {
         running = true;
-        boolean empty = jdbc.sql("SELECT NOT EXISTS (SELECT 1 FROM person)")
+        boolean empty = jdbc.sql("SELECT NOT EXISTS (SELECT 1 FROM person_view)")
                 .query(Boolean.class)
                 .single();
         if (empty) {

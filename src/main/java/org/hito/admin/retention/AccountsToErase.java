@@ -54,7 +54,7 @@ class AccountsToErase implements ErasablePeople {
     public List<Met> met(String pattern, int most) {
         return jdbc.sql(
                         """
-                        SELECT id, display_name, username FROM person
+                        SELECT id, display_name, username FROM person_view
                         WHERE username NOT LIKE 'erased-%' AND (display_name ILIKE :words OR email ILIKE :words)
                         ORDER BY display_name, id LIMIT :most
                         """)
@@ -73,7 +73,7 @@ class AccountsToErase implements ErasablePeople {
         int years = Objects.requireNonNull(KeptFor.ACCOUNTS.years());
         return jdbc.sql(
                         """
-                        SELECT p.id, p.display_name, max(e.at) AS since FROM person p
+                        SELECT p.id, p.display_name, max(e.at) AS since FROM person_view p
                           JOIN audit_entry e ON e.stream = 'system' AND e.event = 'identity.person-disabled'
                           JOIN audit_value v ON v.stream = e.stream AND v.seq = e.seq AND position(p.id::text IN v.data) > 0
                         WHERE NOT p.enabled AND p.username NOT LIKE 'erased-%'

@@ -24,7 +24,7 @@ class EndedInitiatives {
         int years = Objects.requireNonNull(KeptFor.WORK.years());
         return jdbc.sql(
                         """
-                        SELECT i.id, i.name, e.at AS since FROM initiative i
+                        SELECT i.id, i.name, e.at AS since FROM initiative_view i
                           JOIN audit_stream s ON s.name = 'initiative:' || i.id JOIN audit_entry e ON e.stream = s.name AND e.seq = s.seq
                         WHERE i.status = 'CLOSED' AND e.at < ? ORDER BY since, i.id
                         """)

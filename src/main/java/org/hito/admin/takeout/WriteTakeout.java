@@ -77,7 +77,7 @@ class WriteTakeout {
 
     private void all(ZipOutputStream zip, IntConsumer percent) throws IOException {
         List<Records.Kind> kinds = records.kinds();
-        int files = Objects.requireNonNull(rows.queryForObject("SELECT count(*) FROM document", Integer.class));
+        int files = Objects.requireNonNull(rows.queryForObject("SELECT count(*) FROM document_view", Integer.class));
         int steps = kinds.size() + 1 + files;
         int done = 0;
         begin(zip, "README.md");
@@ -93,7 +93,7 @@ class WriteTakeout {
         table(zip, "history", TRAIL);
         int before = ++done;
         int[] written = {0};
-        rows.query("SELECT id, name FROM document ORDER BY id", row -> {
+        rows.query("SELECT id, name FROM document_view ORDER BY id", row -> {
             within(() -> {
                 begin(zip, "files/" + row.getString("id") + "/" + row.getString("name"));
                 StoredBytes.of(JdbcClient.create(rows), "document", row.getObject("id", UUID.class))
@@ -101,7 +101,7 @@ class WriteTakeout {
             });
             percent.accept(100 * (before + ++written[0]) / steps);
         });
-        rows.query("SELECT name, content FROM community_logo ORDER BY name", (RowCallbackHandler) row -> within(() -> {
+        rows.query("SELECT name, content FROM community_logo_view ORDER BY name", (RowCallbackHandler) row -> within(() -> {
             begin(zip, "logos/" + row.getString("name"));
             zip.write(row.getBytes("content"));
         }));

@@ -34,7 +34,7 @@ public enum Clue {
                     AND firm_key(coalesce(audit_readable(w.data) ->> 'institution', audit_readable(w.data) ->> 'name')) = ANY (firm.keys)
                   ELSE p.event = 'council.item-submitted' AND audit_readable(w.data) ->> 'title' = d ->> 'title'
                     AND coalesce(audit_readable(w.data) ->> 'item'
-                      = (SELECT r.item::text FROM council_round r WHERE r.id = CAST(d ->> 'round' AS uuid)), true)
+                      = (SELECT r.item::text FROM council_round_view r WHERE r.id = CAST(d ->> 'round' AS uuid)), true)
                     AND firm_keys(ARRAY(SELECT party #>> '{}' FROM jsonb_path_query(audit_readable(w.data), '$.parties[*]') party)) && firm.keys END
               ORDER BY p.seq DESC LIMIT 1) other ON true
             WHERE e.event IN ('project.money-spent', 'actor.contribution-spent', :ballots)
@@ -74,10 +74,10 @@ public enum Clue {
     /** A milestone was decided after its planned day, a gate after its task was due, or something lapsed before anybody decided. */
     LATE(
             """
-            LEFT JOIN LATERAL (SELECT NULL::bigint AS seq, m.planned::text AS day FROM initiative_milestone m
+            LEFT JOIN LATERAL (SELECT NULL::bigint AS seq, m.planned::text AS day FROM initiative_milestone_view m
               WHERE m.initiative = CASE WHEN e.event = 'initiative.milestone-decided' THEN CAST(substr(e.stream, 12) AS uuid) END
                 AND 'M' || (m.position + 1) = d ->> 'milestone' AND m.planned < (e.at AT TIME ZONE :zone)::date
-              UNION ALL (SELECT NULL, (t.due AT TIME ZONE :zone)::date::text FROM inbox_task t
+              UNION ALL (SELECT NULL, (t.due AT TIME ZONE :zone)::date::text FROM inbox_task_view t
               WHERE t.project = CASE WHEN e.event = 'project.gate-decided' THEN CAST(d ->> 'project' AS uuid) END
                 AND t.element IN ('UserTask_DecideGate', 'UserTask_DecideUnmet') AND t.due < e.at
                 AND t.done_at BETWEEN e.at - interval '1 minute' AND e.at + interval '1 minute' LIMIT 1)) other ON true
@@ -97,8 +97,8 @@ public enum Clue {
     private static final String BECAME =
             "'business.commitment-kept', 'business.commitment-partly-kept', 'business.commitment-not-kept'";
 
-    private static final String MOVED = "FROM contribution_movement it WHERE it.kind = 'SPENT' AND it.contribution";
-    private static final String SPENT = "FROM project_spending it WHERE it.contribution IS NULL AND it.project";
+    private static final String MOVED = "FROM contribution_movement_view it WHERE it.kind = 'SPENT' AND it.contribution";
+    private static final String SPENT = "FROM project_spending_view it WHERE it.contribution IS NULL AND it.project";
 
     final String condition;
 

@@ -21,15 +21,15 @@ class VotedMatters {
     private static final String MATTERS =
             """
             SELECT CAST('%1$s' AS uuid) AS id
-            UNION ALL SELECT id FROM council_item WHERE body = '%1$s' OR project = '%1$s'
-            UNION ALL SELECT r.id FROM council_round r JOIN council_item i ON i.id = r.item WHERE i.body = '%1$s' OR i.project = '%1$s'
+            UNION ALL SELECT id FROM council_item_view WHERE body = '%1$s' OR project = '%1$s'
+            UNION ALL SELECT r.id FROM council_round_view r JOIN council_item_view i ON i.id = r.item WHERE i.body = '%1$s' OR i.project = '%1$s'
             """;
 
     /** The index of words finds the matters once, instead of each vote looking its own up. */
     private static final String CALLED =
             """
-            SELECT r.id FROM council_round r WHERE r.item = ANY (ARRAY(
-              SELECT id FROM (SELECT * FROM council_item WHERE search_title LIKE ANY (CAST((SELECT :titles) AS text[])) OFFSET 0) i
+            SELECT r.id FROM council_round_view r WHERE r.item = ANY (ARRAY(
+              SELECT id FROM (SELECT * FROM council_item_view WHERE search_title LIKE ANY (CAST((SELECT :titles) AS text[])) OFFSET 0) i
               ORDER BY submitted_at DESC, id LIMIT :most))
             ORDER BY r.opened_at DESC, r.id LIMIT :most
             """;

@@ -37,7 +37,7 @@ class OpinionTable {
     private static final String KNOWN =
             """
             (%s OR EXISTS (SELECT 1 FROM council_opinion WHERE person = :person))
-            AND ((SELECT %s FROM initiative i WHERE i.id = q.initiative)
+            AND ((SELECT %s FROM initiative_view i WHERE i.id = q.initiative)
               OR EXISTS (SELECT 1 FROM council_opinion o WHERE o.request = q.id AND o.person = :person))
             """
                     .formatted(InitiativeAccess.SEES_ANY, InitiativeAccess.SEEN);

@@ -26,7 +26,7 @@ class PointsAwaited implements AwaitedActs {
               UNION SELECT id, initiative, hearing FROM council_item WHERE supersedes = p.item AND choice IS NOT NULL) i ON true
             LEFT JOIN LATERAL (SELECT status, resumed_at, adjourned_until FROM council_round WHERE item = i.id
               ORDER BY number DESC LIMIT 1) r ON true
-            LEFT JOIN initiative n ON n.id = i.initiative
+            LEFT JOIN initiative_view n ON n.id = i.initiative
             WHERE s.secretary = ? AND i.hearing IS NULL AND (n.id IS NULL OR n.status IN ('REGISTERED', 'IN_CREATION', 'OPERATING'))
               AND (r.status IS NULL OR (r.status = 'HELD' AND r.resumed_at IS NULL AND r.adjourned_until IS NULL))
               AND NOT EXISTS (SELECT 1 FROM council_session_point q WHERE q.item = i.id AND q.status IN ('WAITING', 'OPEN'))

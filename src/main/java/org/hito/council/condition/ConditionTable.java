@@ -50,7 +50,7 @@ class ConditionTable {
                         """
                         INSERT INTO council_condition (id, round, item, text, due, owner, status, set_at)
                         SELECT ?, ?, i.id, ?, ?, coalesce(n.stand_in, n.director, i.submitter), 'OPEN', ?
-                        FROM council_item i LEFT JOIN initiative n ON n.id = i.initiative WHERE i.id = ?
+                        FROM council_item i LEFT JOIN initiative_view n ON n.id = i.initiative WHERE i.id = ?
                         """)
                 .params(id, round, condition.text(), condition.due(), Timestamp.from(now), item)
                 .update();

@@ -37,7 +37,7 @@ public class DecisionRegister {
             """
             (SELECT concat_ws(' ', known.text, i.search_text) LIKE ALL (:words) AND (known.text LIKE ALL (:words)
                  OR (SELECT bool_or(%2$s) FROM council_round_seat s WHERE s.round = r.id) IS NOT TRUE)
-               FROM (SELECT concat_ws(' ', i.search_title, (SELECT its.search_text FROM initiative its WHERE its.id = i.initiative),
+               FROM (SELECT concat_ws(' ', i.search_title, (SELECT its.search_text FROM initiative_view its WHERE its.id = i.initiative),
                  (SELECT string_agg(%1$s, ' ') FROM council_condition c WHERE c.round = r.id)) AS text OFFSET 0) known)
             """
                     .formatted(SearchWords.plainSql("c.text"), ReaderScope.STANDS_ASIDE);

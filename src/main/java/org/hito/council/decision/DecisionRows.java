@@ -20,7 +20,7 @@ final class DecisionRows {
               newer.id AS superseded_by_item, newer.title AS superseded_by_title, newer.round AS superseded_by_round,
               newer.outcome AS superseded_by_outcome
             FROM council_round r JOIN council_item i ON i.id = r.item JOIN council_body b ON b.id = i.body
-            LEFT JOIN initiative n ON n.id = i.initiative
+            LEFT JOIN initiative_view n ON n.id = i.initiative
             LEFT JOIN council_review w ON w.round = r.id
             CROSS JOIN LATERAL (SELECT
                 count(*) FILTER (WHERE s.holder IS NOT NULL AND s.recusal IS NULL) AS seats,

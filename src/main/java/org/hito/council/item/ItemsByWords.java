@@ -30,9 +30,9 @@ public class ItemsByWords {
     private static final Places IN_NAME = new Places(
             """
             SELECT id FROM council_item WHERE search_title LIKE :word%1$d
-            UNION ALL SELECT i.id FROM initiative n JOIN council_item i ON i.initiative = n.id WHERE %2$s LIKE :word%1$d
+            UNION ALL SELECT i.id FROM initiative_view n JOIN council_item i ON i.initiative = n.id WHERE %2$s LIKE :word%1$d
             """,
-            "i.search_title LIKE :word%1$d OR i.initiative IN (SELECT id FROM initiative n WHERE %2$s LIKE :word%1$d)");
+            "i.search_title LIKE :word%1$d OR i.initiative IN (SELECT id FROM initiative_view n WHERE %2$s LIKE :word%1$d)");
 
     private static final Places ANYWHERE = new Places(
             IN_NAME.gathered

@@ -56,7 +56,7 @@ public class ReaderScope {
     private static final String RELATED =
             """
             SELECT EXISTS (SELECT 1 FROM %1$s t WHERE t.person = :person)
-              OR EXISTS (SELECT 1 FROM initiative WHERE body = ANY (:bodies))
+              OR EXISTS (SELECT 1 FROM initiative_view WHERE body = ANY (:bodies))
               OR EXISTS (SELECT 1 FROM council_item WHERE initiative IS NULL AND body = ANY (:bodies))
               OR EXISTS (SELECT 1 FROM council_session WHERE :person IN (secretary, convened_by))
               OR (SELECT holder = :person FROM %2$s WHERE holder >= :person ORDER BY holder LIMIT 1) IS TRUE
@@ -87,7 +87,7 @@ public class ReaderScope {
         return """
                (:everything %s OR :related AND (EXISTS (
                    SELECT 1 FROM %s t WHERE t.initiative = i.initiative AND t.person = :person) OR (i.initiative IS NULL AND i.body = ANY (:bodies)) OR EXISTS (
-                   SELECT 1 FROM initiative its WHERE its.id = i.initiative AND its.body = ANY (:bodies)) OR %s OR EXISTS (
+                   SELECT 1 FROM initiative_view its WHERE its.id = i.initiative AND its.body = ANY (:bodies)) OR %s OR EXISTS (
                    SELECT 1 FROM %s s WHERE s.round = %s AND :person IN (s.holder, s.substitute))))
                """
                 .formatted(or, Team.TODAY, KEPT, ROLL, round);

@@ -17,7 +17,7 @@ class QuestionsAwaited implements AwaitedActs {
             """
             SELECT r.id AS round, i.title, count(*) AS questions FROM council_question q JOIN council_item i ON i.id = q.item
             JOIN council_round r ON r.item = i.id
-              AND (r.status = 'OPEN' OR (r.status = 'HELD' AND r.resumed_at IS NULL)) JOIN initiative n ON n.id = i.initiative
+              AND (r.status = 'OPEN' OR (r.status = 'HELD' AND r.resumed_at IS NULL)) JOIN initiative_view n ON n.id = i.initiative
             WHERE q.answer IS NULL AND n.director = ? GROUP BY r.id, i.title ORDER BY min(q.asked_at)
             """;
 

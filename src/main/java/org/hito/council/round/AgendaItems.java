@@ -34,7 +34,7 @@ public class AgendaItems {
             SELECT %s FROM council_item i
             LEFT JOIN LATERAL (SELECT status, resumed_at, in_session FROM council_round WHERE item = i.id
               ORDER BY number DESC LIMIT 1) r ON true
-            LEFT JOIN initiative n ON n.id = i.initiative
+            LEFT JOIN initiative_view n ON n.id = i.initiative
             WHERE i.body = :body AND i.id IN (SELECT item FROM council_round WHERE status = 'OPEN'
                 UNION ALL SELECT item FROM council_round WHERE status = 'HELD' AND resumed_at IS NULL
                 UNION ALL SELECT its.id FROM council_item its LEFT JOIN council_round any_round ON any_round.item = its.id

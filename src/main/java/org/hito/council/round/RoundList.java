@@ -33,7 +33,7 @@ public class RoundList {
     /** Asked of one round after the other. */
     private static final String FOUND =
             """
-            (SELECT %s AND concat_ws(' ', i.search_title, (SELECT its.search_text FROM initiative its WHERE its.id = i.initiative)) LIKE ALL (:words)
+            (SELECT %s AND concat_ws(' ', i.search_title, (SELECT its.search_text FROM initiative_view its WHERE its.id = i.initiative)) LIKE ALL (:words)
                 AND NOT EXISTS (SELECT 1 FROM council_round l WHERE l.item = r.item AND l.number > r.number) AND %s
               FROM council_item i WHERE i.id = r.item)
             """;

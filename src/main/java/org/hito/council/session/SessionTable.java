@@ -56,7 +56,7 @@ class SessionTable {
     Set<UUID> keptBy(UUID person) {
         return ReadOnce.read(new KeptBy(person), () -> jdbc.sql(
                         """
-                        SELECT b.id FROM council_body b WHERE EXISTS (SELECT 1 FROM initiative i JOIN hito_past.team_today t
+                        SELECT b.id FROM council_body b WHERE EXISTS (SELECT 1 FROM initiative_view i JOIN hito_past.team_today t
                           ON t.initiative = i.id AND t.person = ? AND t.role = 'SECRETARY' WHERE i.body = b.id)
                         """)
                 .param(person)

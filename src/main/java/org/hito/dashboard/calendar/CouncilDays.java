@@ -24,9 +24,9 @@ class CouncilDays {
             SELECT *, %2$s AS seen FROM (
               SELECT s.id, s.body, s.secretary, s.planned, s.minutes, b.name || ', ' || s.place AS title, s.ended IS NOT NULL AS over,
                 row_number() OVER (PARTITION BY span.first ORDER BY s.planned, b.name || ', ' || s.place COLLATE "C", s.id) AS number
-              FROM council_session s JOIN council_body b ON b.id = s.body JOIN %1$s ON s.planned >= span.begins AND s.planned < span.ends
+              FROM council_session_view s JOIN council_body_view b ON b.id = s.body JOIN %1$s ON s.planned >= span.begins AND s.planned < span.ends
               WHERE s.planned >= (:begins::timestamptz[])[1] AND s.status <> 'CANCELLED' AND (%2$s OR s.body = ANY (ARRAY(
-                SELECT DISTINCT i.body FROM initiative i JOIN %3$s t ON t.initiative = i.id AND t.person = :person WHERE i.status <> 'CLOSED')))) s
+                SELECT DISTINCT i.body FROM initiative_view i JOIN %3$s t ON t.initiative = i.id AND t.person = :person WHERE i.status <> 'CLOSED')))) s
             WHERE number <= :most
             """
                     .formatted(DaysAsked.SPANS, SessionList.SEEN, Team.TODAY);

@@ -22,12 +22,12 @@ class MilestoneDays {
             """
             SELECT m.* FROM %1$s CROSS JOIN LATERAL (
               (SELECT i.id AS initiative, i.name, m.phase, m.planned, NULL::timestamptz AS decided
-               FROM initiative_milestone m JOIN initiative i ON i.id = m.initiative
+               FROM initiative_milestone_view m JOIN initiative_view i ON i.id = m.initiative
                WHERE m.status NOT IN ('APPROVED', 'APPROVED_WITH_CONDITIONS') AND m.planned BETWEEN span.first AND span.last
                  AND NOT m.brought_in AND i.status <> 'CLOSED' AND %2$s
                ORDER BY m.planned, m.initiative LIMIT :most)
               UNION ALL
-              (SELECT i.id, i.name, m.phase, m.planned, m.decided FROM initiative_milestone m JOIN initiative i ON i.id = m.initiative
+              (SELECT i.id, i.name, m.phase, m.planned, m.decided FROM initiative_milestone_view m JOIN initiative_view i ON i.id = m.initiative
                WHERE m.status IN ('APPROVED', 'APPROVED_WITH_CONDITIONS') AND m.decided >= span.begins AND m.decided < span.ends
                  AND NOT m.brought_in AND %2$s
                ORDER BY m.decided, m.initiative LIMIT :most)) m

@@ -32,9 +32,9 @@ public class MoneySums {
               coalesce(c.promised, 0) AS promised, coalesce(c.received, 0) AS received, coalesce(c.spent, 0) AS spent
             FROM (SELECT c.initiative, c.currency, sum(c.received) AS received, sum(c.spent) AS spent,
                 sum(CASE WHEN p.status IN ('KILLED', 'CLOSED') THEN c.received ELSE greatest(c.amount, c.received) END) AS promised
-              FROM contribution_now c LEFT JOIN project p ON p.id = c.project
+              FROM contribution_now c LEFT JOIN project_view p ON p.id = c.project
               WHERE c.withdrawn_at IS NULL AND c.initiative = ANY (:ids) GROUP BY c.initiative, c.currency) c
-            FULL JOIN (SELECT initiative, currency, yearly_budget * years AS needed FROM resource_plan WHERE initiative = ANY (:ids)) n
+            FULL JOIN (SELECT initiative, currency, yearly_budget * years AS needed FROM resource_plan_view WHERE initiative = ANY (:ids)) n
               ON n.initiative = c.initiative AND n.currency = c.currency
             ORDER BY n.needed IS NULL, currency
             """;

@@ -23,8 +23,8 @@ class Pace {
             """
             SELECT p.phase, walked.began, walked.decided FROM unnest(:phases) AS p (phase) CROSS JOIN LATERAL (
               SELECT m.decided, coalesce(before.decided, i.registered_at) AS began
-              FROM initiative_milestone m JOIN initiative i ON i.id = m.initiative
-              LEFT JOIN initiative_milestone before ON before.initiative = m.initiative AND before.position = m.position - 1
+              FROM initiative_milestone_view m JOIN initiative_view i ON i.id = m.initiative
+              LEFT JOIN initiative_milestone_view before ON before.initiative = m.initiative AND before.position = m.position - 1
               WHERE m.phase = p.phase AND m.status IN ('APPROVED', 'APPROVED_WITH_CONDITIONS') AND m.decided IS NOT NULL
                 AND NOT m.brought_in AND NOT coalesce(before.brought_in, false)
               ORDER BY m.decided DESC LIMIT 25) walked

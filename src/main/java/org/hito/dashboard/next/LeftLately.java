@@ -34,7 +34,7 @@ class LeftLately {
     /** Whether there are so many initiatives. While the past is read nothing is kept: each moment has its own. */
     boolean holds() {
         return PastMoment.read() == null
-                && jdbc.sql("SELECT count(*) > :many FROM (SELECT 1 FROM initiative LIMIT :many + 1) counted")
+                && jdbc.sql("SELECT count(*) > :many FROM (SELECT 1 FROM initiative_view LIMIT :many + 1) counted")
                         .param("many", MANY)
                         .query(Boolean.class)
                         .single();

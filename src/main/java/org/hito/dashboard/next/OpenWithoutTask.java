@@ -49,32 +49,32 @@ public class OpenWithoutTask {
             """
             SELECT r.id, i.id AS item, i.title, i.body, i.initiative, i.project, r.closed_at, r.adjourned_until,
               r.ended_by = 'SESSION' AS no_quorum
-            FROM council_round r JOIN council_item i ON i.id = r.item
-            WHERE r.status = 'HELD' AND NOT EXISTS (SELECT 1 FROM council_round l WHERE l.item = r.item AND l.number > r.number)
+            FROM council_round_view r JOIN council_item_view i ON i.id = r.item
+            WHERE r.status = 'HELD' AND NOT EXISTS (SELECT 1 FROM council_round_view l WHERE l.item = r.item AND l.number > r.number)
             """;
 
     /** A matter on the agenda of a session waits for that day; whatever is on hold waits for its initiative. */
     private static final String BESIDE_HELD =
             """
-            task AS NOT MATERIALIZED (SELECT business_key, initiative, project FROM inbox_task WHERE state = 'OPEN'),
+            task AS NOT MATERIALIZED (SELECT business_key, initiative, project FROM inbox_task_view WHERE state = 'OPEN'),
             found AS (
               SELECT 'MATTER' AS kind, h.id, h.title, h.body, h.initiative, h.closed_at AS since, h.no_quorum FROM held h
               WHERE (h.adjourned_until IS NULL OR h.adjourned_until < :today)
-                AND NOT EXISTS (SELECT 1 FROM council_session_point p WHERE p.item = h.item AND p.status = 'WAITING')
+                AND NOT EXISTS (SELECT 1 FROM council_session_point_view p WHERE p.item = h.item AND p.status = 'WAITING')
               UNION ALL
               SELECT 'CONDITION', c.id, c.text, i.body, i.initiative, c.set_at, false
-              FROM council_condition c JOIN council_item i ON i.id = c.item
+              FROM council_condition_view c JOIN council_item_view i ON i.id = c.item
               WHERE c.status IN ('OPEN', 'SHOWN') AND NOT EXISTS (SELECT 1 FROM task t WHERE t.business_key = c.id::text)
               UNION ALL
-              SELECT 'PROJECT', p.id, p.name, NULL, p.initiative, p.proposed_at, false FROM project p
+              SELECT 'PROJECT', p.id, p.name, NULL, p.initiative, p.proposed_at, false FROM project_view p
               WHERE p.status IN ('ACTIVE', 'HELD') AND NOT EXISTS (SELECT 1 FROM task t WHERE t.project = p.id)
                 AND NOT EXISTS (SELECT 1 FROM held h WHERE h.project = p.id)
               UNION ALL
-              SELECT 'INITIATIVE', n.id, n.name, n.body, n.id, n.registered_at, false FROM initiative n
+              SELECT 'INITIATIVE', n.id, n.name, n.body, n.id, n.registered_at, false FROM initiative_view n
               WHERE n.status = 'IN_CREATION'
                 AND NOT EXISTS (SELECT 1 FROM task t WHERE t.initiative = n.id AND t.project IS NULL)
                 AND NOT EXISTS (SELECT 1 FROM held h WHERE h.initiative = n.id AND h.project IS NULL))
-            SELECT f.* FROM found f LEFT JOIN initiative n ON n.id = f.initiative
+            SELECT f.* FROM found f LEFT JOIN initiative_view n ON n.id = f.initiative
             WHERE (n.id IS NULL OR n.status NOT IN ('ON_HOLD', 'CLOSED'))
             """;
 

@@ -15,7 +15,7 @@ class MarketStepTable {
 
     private static final String SELECT =
             """
-            SELECT s.*, o.id AS firm_id, o.name AS firm_name FROM business_market_step s JOIN organisation o ON o.id = s.organisation
+            SELECT s.*, o.id AS firm_id, o.name AS firm_name FROM business_market_step s JOIN organisation_view o ON o.id = s.organisation
             """;
 
     private static final String NEWEST = " ORDER BY s.reached_on DESC, s.at DESC, s.id";

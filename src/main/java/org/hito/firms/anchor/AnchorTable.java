@@ -20,9 +20,9 @@ class AnchorTable {
             SELECT a.*, o.id AS firm_id, o.name AS firm_name,
               (SELECT coalesce(json_agg(json_build_object('firm', json_build_object('id', f.id, 'name', f.name), 'kind', p.kind,
                 'what', p.what, 'yearly', p.yearly) ORDER BY p.position), '[]')
-               FROM business_pull p JOIN organisation f ON f.id = p.organisation
+               FROM business_pull p JOIN organisation_view f ON f.id = p.organisation
                WHERE p.anchor = a.id AND p.version = a.version) AS pulls
-            FROM business_anchor a JOIN organisation o ON o.id = a.organisation
+            FROM business_anchor a JOIN organisation_view o ON o.id = a.organisation
             """;
 
     private static final String LAST =

@@ -68,8 +68,8 @@ class CommitmentTable {
     List<Due> due(LocalDate today) {
         return jdbc.sql(
                         """
-                        SELECT c.id AS commitment, c.initiative FROM actor_commitment c
-                        JOIN initiative i ON i.id = c.initiative JOIN actor a ON a.id = c.actor
+                        SELECT c.id AS commitment, c.initiative FROM actor_commitment_view c
+                        JOIN initiative_view i ON i.id = c.initiative JOIN actor_view a ON a.id = c.actor
                         WHERE c.until < ? AND NOT c.dropped AND i.status NOT IN ('ON_HOLD', 'CLOSED')
                           AND NOT EXISTS (SELECT 1 FROM business_commitment_result r WHERE r.commitment = c.id)
                           AND NOT EXISTS (SELECT 1 FROM business_commitment_asked q WHERE q.commitment = c.id)

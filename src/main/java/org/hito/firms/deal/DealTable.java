@@ -64,7 +64,7 @@ class DealTable {
 
     List<Deal> ofSeller(UUID firm) {
         return jdbc.sql(DEALS
-                        + " WHERE s.id = :firm AND d.seller = ANY (ARRAY(SELECT id FROM organisation WHERE id = :firm OR merged_into = :firm))"
+                        + " WHERE s.id = :firm AND d.seller = ANY (ARRAY(SELECT id FROM organisation_view WHERE id = :firm OR merged_into = :firm))"
                         + NEWEST)
                 .param("firm", firm)
                 .query(DEAL)

@@ -27,7 +27,7 @@ class NeedTable {
                 t.content AS answer_outcome_content, t.at AS answer_outcome_at,
                 CASE WHEN a.id IS NULL THEN 'OPEN' WHEN a.kind = 'NOTHING' THEN 'NOT_ANSWERED' ELSE 'ANSWERED' END AS standing
               FROM business_need n
-              LEFT JOIN LATERAL (SELECT id, name FROM organisation WHERE id = n.organisation OFFSET 0) o ON true
+              LEFT JOIN LATERAL (SELECT id, name FROM organisation_view WHERE id = n.organisation OFFSET 0) o ON true
               LEFT JOIN LATERAL (SELECT * FROM business_answer WHERE need = n.id ORDER BY at DESC, id LIMIT 1) a ON true
               LEFT JOIN LATERAL (SELECT name FROM cluster_service WHERE id = a.service OFFSET 0) s ON true
               LEFT JOIN LATERAL (SELECT name FROM (%s) named WHERE id = a.project OFFSET 0) p ON true

@@ -24,14 +24,14 @@ class FirmNetworkTable {
               (SELECT coalesce(json_agg(m.told ORDER BY m.name, m.since), '[]') FROM (
                 SELECT o.name, min(m.since) AS since, json_build_object('firm', json_build_object('id', o.id, 'name', o.name),
                   'since', min(m.since), 'until', m.until, 'grounds', max(m.grounds)) AS told
-                FROM business_network_member m JOIN organisation o ON o.id = m.organisation
+                FROM business_network_member m JOIN organisation_view o ON o.id = m.organisation
                 WHERE m.network = n.id GROUP BY o.id, o.name, m.until) m) AS members,
               (SELECT json_agg(json_build_object('version', r.version, 'words', r.words, 'day', r.day, 'meeting', r.meeting)
                 ORDER BY r.version DESC) FROM business_network_rules r WHERE r.network = n.id) AS rules,
               (SELECT coalesce(json_agg(json_build_object('id', e.id, 'kind', e.kind, 'day', e.day, 'words', e.words,
                 'amount', e.amount, 'evidence', to_json(e.evidence), 'firms', (
                   SELECT coalesce(json_agg(json_build_object('id', o.id, 'name', o.name) ORDER BY o.name), '[]')
-                  FROM organisation o WHERE o.id IN (SELECT organisation FROM business_network_presence WHERE event = e.id)))
+                  FROM organisation_view o WHERE o.id IN (SELECT organisation FROM business_network_presence WHERE event = e.id)))
                 ORDER BY e.day DESC, e.at DESC), '[]') FROM business_network_event e WHERE e.network = n.id) AS events
             FROM business_network n
             """;

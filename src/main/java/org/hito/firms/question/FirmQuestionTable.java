@@ -23,7 +23,7 @@ class FirmQuestionTable {
 
     private static final String SELECT =
             """
-            SELECT q.*, o.id AS firm_id, o.name AS firm_name FROM business_question q JOIN organisation o ON o.id = q.organisation
+            SELECT q.*, o.id AS firm_id, o.name AS firm_name FROM business_question q JOIN organisation_view o ON o.id = q.organisation
             """;
 
     private final JdbcClient jdbc;
@@ -150,7 +150,7 @@ class FirmQuestionTable {
     List<UUID> due(LocalDate today) {
         return jdbc.sql(
                         """
-                        SELECT a.id FROM business_answer a JOIN business_need n ON n.id = a.need JOIN initiative i ON i.id = n.initiative
+                        SELECT a.id FROM business_answer a JOIN business_need n ON n.id = a.need JOIN initiative_view i ON i.id = n.initiative
                         WHERE a.ask_on <= ? AND n.organisation IS NOT NULL AND i.status NOT IN ('ON_HOLD', 'CLOSED')
                           AND NOT EXISTS (SELECT 1 FROM business_answer later WHERE later.need = a.need AND later.at > a.at)
                           AND NOT EXISTS (SELECT 1 FROM business_outcome o WHERE o.answer = a.id)

@@ -41,8 +41,8 @@ class ChargeTable {
                FROM service_delivery d
                CROSS JOIN LATERAL (SELECT coalesce(sum(amount), 0) AS paid FROM service_payment WHERE delivery = d.id) p
                JOIN cluster_service s ON s.id = d.service
-               JOIN initiative i ON i.id = s.initiative
-               JOIN organisation o ON o.id = d.organisation
+               JOIN initiative_view i ON i.id = s.initiative
+               JOIN organisation_view o ON o.id = d.organisation
                WHERE d.price_amount IS NOT NULL) c) charge
             """
                     .formatted(STATUS);
@@ -69,7 +69,7 @@ class ChargeTable {
     /** The acting person records what is paid there. */
     private static final String RECORDED =
             """
-            EXISTS (SELECT 1 FROM %s t JOIN initiative i ON i.id = t.initiative
+            EXISTS (SELECT 1 FROM %s t JOIN initiative_view i ON i.id = t.initiative
               WHERE t.initiative = charge.initiative AND t.person = :person AND t.role <> 'SECRETARY' AND i.status = ANY (:atWork))
             """
                     .formatted(Team.TODAY);

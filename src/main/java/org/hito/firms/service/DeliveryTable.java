@@ -25,8 +25,8 @@ class DeliveryTable {
             SELECT d.*, s.name AS service_name, s.initiative, i.name AS initiative_name, o.name AS firm
             FROM service_delivery d
             JOIN cluster_service s ON s.id = d.service
-            JOIN initiative i ON i.id = s.initiative
-            JOIN organisation o ON o.id = d.organisation
+            JOIN initiative_view i ON i.id = s.initiative
+            JOIN organisation_view o ON o.id = d.organisation
             """;
 
     /** A delivery with a price is for the team and auditors: with the totals, it would show what that firm owes. */

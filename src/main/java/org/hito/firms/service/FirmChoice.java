@@ -30,7 +30,7 @@ class FirmChoice {
             firm AS NOT MATERIALIZED (
               SELECT id, name, name_key, id IN (SELECT id FROM served) AS served,
                 constituted IS NOT TRUE OR municipality IS NULL OR chain_links = '{}' AS unknown
-              FROM organisation WHERE kind = 'FIRM' AND merged_into IS NULL)
+              FROM organisation_view WHERE kind = 'FIRM' AND merged_into IS NULL)
             SELECT id, name FROM (
               SELECT * FROM firm WHERE id IN (SELECT id FROM own)
               UNION (SELECT * FROM firm WHERE NOT served AND NOT unknown ORDER BY name_key, id LIMIT %1$d)
@@ -89,7 +89,7 @@ class FirmChoice {
     Optional<FormOption> named(String typed) {
         return jdbc.sql(
                         """
-                        SELECT o.id, o.name FROM organisation named JOIN organisation o ON o.id = coalesce(named.merged_into, named.id)
+                        SELECT o.id, o.name FROM organisation_view named JOIN organisation_view o ON o.id = coalesce(named.merged_into, named.id)
                         WHERE o.kind = 'FIRM' AND (o.id = :id::uuid OR named.tax_id = :taxId::text)
                         ORDER BY named.merged_into IS NOT NULL LIMIT 1
                         """)

@@ -23,8 +23,8 @@ class OverrideTable {
             SELECT v.*, s.name AS service_name, s.line, s.initiative, i.name AS initiative_name, o.name AS firm, d.id AS delivery
             FROM service_override v
             JOIN cluster_service s ON s.id = v.service
-            JOIN initiative i ON i.id = s.initiative
-            JOIN organisation o ON o.id = v.organisation
+            JOIN initiative_view i ON i.id = s.initiative
+            JOIN organisation_view o ON o.id = v.organisation
             LEFT JOIN service_delivery d ON d.override = v.id
             """;
 

@@ -23,7 +23,7 @@ class ServiceTable {
             """
             SELECT s.*, i.name AS initiative_name,
               (SELECT count(*) FROM service_delivery d WHERE d.service = s.id) AS deliveries
-            FROM cluster_service s JOIN initiative i ON i.id = s.initiative
+            FROM cluster_service s JOIN initiative_view i ON i.id = s.initiative
             """;
 
     /** What is looked for; nulls leave a side open. */

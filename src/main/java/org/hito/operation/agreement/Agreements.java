@@ -37,7 +37,7 @@ class Agreements {
                         """
                         SELECT s.id, s.initiative, s.version, coalesce(o.merged_into, o.id) AS organisation, s.signer, s.signed_on, s.on_paper,
                           s.evidence, s.person, s.at
-                        FROM operation_signature s JOIN organisation o ON o.id = s.organisation
+                        FROM operation_signature s JOIN organisation_view o ON o.id = s.organisation
                         WHERE s.initiative = ? ORDER BY s.version DESC, s.at DESC, s.id
                         """)
                 .param(initiative)

@@ -38,7 +38,7 @@ class BackingTable {
         return jdbc
                 .sql(
                         """
-                        SELECT DISTINCT ON (initiative) initiative, data FROM inbox_entry
+                        SELECT DISTINCT ON (initiative) initiative, data FROM inbox_entry_view
                         WHERE form = 'formulate-hypothesis' AND initiative = ANY (?) ORDER BY initiative, at DESC, id
                         """)
                 .param(initiatives.toArray(UUID[]::new))

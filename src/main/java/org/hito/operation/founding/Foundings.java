@@ -59,11 +59,11 @@ public class Foundings {
     List<UUID> withoutAllAdvisers(LocalDate day) {
         return jdbc.sql(
                         """
-                        SELECT f.initiative FROM operation_founding f JOIN initiative i ON i.id = f.initiative
+                        SELECT f.initiative FROM operation_founding f JOIN initiative_view i ON i.id = f.initiative
                         WHERE f.thing = 'ADVISERS' AND f.done_at IS NOT NULL AND i.status <> 'CLOSED'
                           AND (i.advisory_body IS NULL OR i.advisory_body NOT IN (
-                            SELECT s.body FROM council_seat s
-                            JOIN council_tenure t ON t.seat = s.id AND t.since <= :day AND (t.until IS NULL OR t.until >= :day)
+                            SELECT s.body FROM council_seat_view s
+                            JOIN council_tenure_view t ON t.seat = s.id AND t.since <= :day AND (t.until IS NULL OR t.until >= :day)
                             GROUP BY s.body HAVING count(*) >= :advisers))
                         """)
                 .param("day", day)

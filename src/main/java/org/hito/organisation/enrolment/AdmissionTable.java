@@ -67,7 +67,7 @@ class AdmissionTable {
     List<Enrolment> waiting(UUID organisation) {
         return jdbc.sql(
                         EnrolmentTable.SELECT
-                                + " JOIN initiative i ON i.id = e.initiative WHERE e.organisation = ? AND NOT e.proposed"
+                                + " JOIN initiative_view i ON i.id = e.initiative WHERE e.organisation = ? AND NOT e.proposed"
                                 + " AND e.status IN ('INCOMPLETE', 'NOT_ELIGIBLE') AND i.status <> 'CLOSED' ORDER BY e.requested_at, e.id")
                 .param(organisation)
                 .query(EnrolmentTable.ROW)
@@ -79,7 +79,7 @@ class AdmissionTable {
         return jdbc.sql(
                         EnrolmentTable.SELECT
                                 + """
-                                 JOIN initiative i ON i.id = e.initiative WHERE e.organisation = ? AND e.proposed
+                                 JOIN initiative_view i ON i.id = e.initiative WHERE e.organisation = ? AND e.proposed
                                   AND e.status IN ('INCOMPLETE', 'NOT_ELIGIBLE') AND i.status <> 'CLOSED'
                                   AND NOT EXISTS (SELECT 1 FROM enrolment n WHERE n.initiative = e.initiative
                                     AND n.organisation = e.organisation AND n.requested_at > e.requested_at)
@@ -93,7 +93,7 @@ class AdmissionTable {
     /** Where the firm takes part, as far as the initiative goes on. */
     List<Enrolment> participating(UUID organisation) {
         return jdbc.sql(EnrolmentTable.SELECT
-                        + " JOIN initiative i ON i.id = e.initiative WHERE e.organisation = ? AND e.status IN ('ENROLLED', 'TO_DECIDE')"
+                        + " JOIN initiative_view i ON i.id = e.initiative WHERE e.organisation = ? AND e.status IN ('ENROLLED', 'TO_DECIDE')"
                         + " AND i.status <> 'CLOSED' ORDER BY e.requested_at, e.id")
                 .param(organisation)
                 .query(EnrolmentTable.ROW)

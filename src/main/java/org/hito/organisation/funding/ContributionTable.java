@@ -108,7 +108,7 @@ class ContributionTable {
 
     /** Of initiatives that the acting person sees, the newest first, a page and one row more; withdrawn ones only where they are asked for. */
     List<Contribution> page(Filter filter, @Nullable Instant before, @Nullable UUID beforeId, int rows) {
-        String which = " WHERE (SELECT " + InitiativeAccess.SEEN + " FROM initiative i WHERE i.id = initiative)"
+        String which = " WHERE (SELECT " + InitiativeAccess.SEEN + " FROM initiative_view i WHERE i.id = initiative)"
                 + (filter.initiative() == null ? "" : " AND initiative = :initiative")
                 + " AND (project IS NULL OR " + Among.ids("project", "projects") + ")"
                 + (filter.project() == null ? "" : " AND project = :project")

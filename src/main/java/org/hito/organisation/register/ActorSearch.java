@@ -22,7 +22,7 @@ public class ActorSearch {
     private static final String FOUND =
             """
             SELECT a.initiative, a.name FROM (SELECT * FROM actor WHERE %1$s AND %2$s AND name_key LIKE ALL (:words) ORDER BY %3$s %5$s) a
-            WHERE (SELECT %4$s FROM initiative i WHERE i.id = a.initiative)
+            WHERE (SELECT %4$s FROM initiative_view i WHERE i.id = a.initiative)
             ORDER BY %3$s LIMIT :limit
             """;
 

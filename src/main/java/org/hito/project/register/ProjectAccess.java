@@ -114,7 +114,7 @@ public class ProjectAccess {
               OR cardinality(:groups) > 0 AND p.working_group IN (SELECT unnest(CAST((SELECT :groups) AS uuid[])))
               OR cardinality(:decided) > 0 AND p.id IN (SELECT unnest(CAST((SELECT :decided) AS uuid[])))
               OR (p.id IN (SELECT b.project FROM project_sheet b WHERE b.body = ANY (:bodies)) AND NOT EXISTS (
-                SELECT 1 FROM project_sheet b JOIN council_item i ON i.id = b.item
+                SELECT 1 FROM project_sheet b JOIN council_item_view i ON i.id = b.item
                 WHERE b.project = p.id AND b.body = ANY (:bodies) AND %s))))
             """
                     .formatted(Team.TODAY, ReaderScope.RECUSED);

@@ -40,7 +40,7 @@ public class ProjectList {
               (SELECT coalesce(sum(amount), 0) FROM project_part b WHERE b.project = p.id) AS total,
               (SELECT coalesce(sum(amount), 0) FROM project_part b WHERE b.project = p.id AND b.released_at IS NOT NULL) AS released,
               (SELECT coalesce(sum(amount), 0) FROM project_spending s WHERE s.project = p.id) AS spent
-            FROM project p JOIN initiative i ON i.id = p.initiative
+            FROM project p JOIN initiative_view i ON i.id = p.initiative
             """
                     .formatted(STAGE);
 

@@ -29,7 +29,7 @@ class VersionTable {
 
     private static final String PUBLISHED =
             """
-            SELECT %s FROM publication_version v JOIN initiative i ON i.id = v.initiative
+            SELECT %s FROM publication_version v JOIN initiative_view i ON i.id = v.initiative
             WHERE v.status = 'PUBLISHED' ORDER BY i.name, i.id
             """;
 

@@ -30,7 +30,7 @@ public class BaselineChanges {
                         SELECT
                                 + """
                                 c WHERE c.indicator = ? AND c.status = 'PENDING' AND NOT EXISTS (
-                                  SELECT 1 FROM results_indicator i JOIN initiative n ON n.id = i.initiative
+                                  SELECT 1 FROM results_indicator i JOIN initiative_view n ON n.id = i.initiative
                                   WHERE i.id = c.indicator AND n.status = 'CLOSED')
                                 """)
                 .param(indicator)

@@ -45,7 +45,7 @@ class IndicatorTable {
 
     List<Indicator> operating() {
         return jdbc.sql(SELECT
-                        + " JOIN initiative n ON n.id = i.initiative AND n.status = 'OPERATING'"
+                        + " JOIN initiative_view n ON n.id = i.initiative AND n.status = 'OPERATING'"
                         + " ORDER BY i.id, s.number, t.by_day, t.position")
                 .query(IndicatorTable::read);
     }
@@ -129,7 +129,7 @@ class IndicatorTable {
     List<UUID> unmeasured() {
         return jdbc.sql(
                         """
-                        SELECT id FROM initiative i WHERE status = 'OPERATING'
+                        SELECT id FROM initiative_view i WHERE status = 'OPERATING'
                           AND NOT EXISTS (SELECT 1 FROM results_indicator r WHERE r.initiative = i.id) ORDER BY id
                         """)
                 .query(UUID.class)

@@ -46,7 +46,7 @@ public class Notices {
             """
             CASE WHEN n.until IS NULL THEN n.at > :news OR n.event = ANY (:lasting) ELSE n.until > :now END
               AND NOT (n.event = ANY (:lasting)
-                AND EXISTS (SELECT 1 FROM initiative i WHERE i.id = n.initiative AND i.status = 'ON_HOLD' OFFSET 0))
+                AND EXISTS (SELECT 1 FROM initiative_view i WHERE i.id = n.initiative AND i.status = 'ON_HOLD' OFFSET 0))
               AND NOT EXISTS (SELECT 1 FROM inbox_notice_dismissed d WHERE d.notice = n.id AND d.person = :person)
             """;
 

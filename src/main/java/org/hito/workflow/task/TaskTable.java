@@ -42,7 +42,7 @@ class TaskTable {
                               initiative, project, seat, created, due, due_order, state, held)
                           VALUES (:id, :process, :definition, :instance, :key, :element, :form,
                               :initiative, :project, :seat, :created, :due, :dueOrder, 'OPEN',
-                              EXISTS (SELECT 1 FROM initiative n WHERE n.id = :initiative AND n.status = 'ON_HOLD'))
+                              EXISTS (SELECT 1 FROM initiative_view n WHERE n.id = :initiative AND n.status = 'ON_HOLD'))
                           RETURNING id, CASE WHEN NOT held THEN due_order END AS due, project,
                             CASE WHEN project IS NOT NULL THEN process END AS process)
                         INSERT INTO inbox_audience (task, key, due, process, project)
