@@ -6,6 +6,7 @@
         allowedDependencies = {
             "audit",
             "audit :: *",
+            "command",
             "council",
             "council :: *",
             "creation",
@@ -14,8 +15,6 @@
             "dashboard :: *",
             "document",
             "document :: *",
-            "firms",
-            "firms :: *",
             "form",
             "form :: *",
             "identity",
@@ -26,8 +25,6 @@
             "platform",
             "project",
             "project :: *",
-            "results",
-            "results :: *",
             "workflow",
             "workflow :: *"
         })

@@ -3,6 +3,7 @@
  */
 @ApplicationModule(
         allowedDependencies = {
+            "command",
             "council",
             "council :: *",
             "creation",

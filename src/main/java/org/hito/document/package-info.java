@@ -1,7 +1,16 @@
 /**
  * Stores uploaded evidence files and checks who may read them. It also reads spreadsheets for imports.
  */
-@ApplicationModule(allowedDependencies = {"audit", "audit :: *", "identity", "identity :: *", "initiative", "platform"})
+@ApplicationModule(
+        allowedDependencies = {
+            "audit",
+            "audit :: *",
+            "command",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "platform"
+        })
 @Tables(owned = {"document"})
 @NullMarked
 package org.hito.document;

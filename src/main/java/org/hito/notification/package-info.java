@@ -8,6 +8,7 @@
             "assurance :: *",
             "audit",
             "audit :: *",
+            "command",
             "council",
             "council :: *",
             "identity",

@@ -4,8 +4,11 @@
  */
 @ApplicationModule(
         allowedDependencies = {
+            "admin",
+            "admin :: *",
             "audit",
             "audit :: *",
+            "command",
             "document",
             "document :: *",
             "form",

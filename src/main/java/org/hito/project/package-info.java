@@ -5,6 +5,7 @@
         allowedDependencies = {
             "audit",
             "audit :: *",
+            "command",
             "council",
             "council :: *",
             "document",

@@ -6,6 +6,7 @@
         allowedDependencies = {
             "audit",
             "audit :: *",
+            "command",
             "council",
             "council :: *",
             "document",
