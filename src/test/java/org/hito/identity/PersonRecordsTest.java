@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.admin.retention.ErasePerson;
-import org.hito.admin.retention.Ground;
 import org.hito.admin.retention.PersonErasure;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;

@@ -1,5 +1,7 @@
 package org.hito.journey;
 
+import org.hito.audit.record.RecordTypes;
+import org.hito.platform.web.AsOfPaths;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
@@ -58,7 +60,10 @@ class NoCommandsInThePastIT {
     Clock clock;
 
     @Autowired
-    AsOfRoutes asOf;
+    AsOfPaths asOf;
+
+    @Autowired
+    RecordTypes types;
 
     @ParameterizedTest
     @ValueSource(strings = {"director", "chair", "admin"})
@@ -72,8 +77,8 @@ class NoCommandsInThePastIT {
         var visitor = as.visitor(person);
         Set<String> offered = new TreeSet<>();
         int pages = 0;
-        for (String path : new ReadablePaths(mappings, jdbc, new ApiClient(port, as), RECORDS_OF_A_KIND, Map.of()).all()) {
-            if (path.startsWith("/api/") || path.contains(".") || path.contains("/history/") || !asOf.supports(path)) {
+        for (String path : new ReadablePaths(mappings, types, jdbc, new ApiClient(port, as), RECORDS_OF_A_KIND, Map.of()).all()) {
+            if (path.startsWith("/api/") || path.contains(".") || path.contains("/history/") || !asOf.isAsOf(path)) {
                 continue;
             }
             var response = mvc.perform(get(path).queryParam("at", at).with(visitor)).andReturn().getResponse();

@@ -1,5 +1,7 @@
 package org.hito.admin.retention;
 
+import org.hito.identity.erasure.Ground;
+import org.hito.identity.erasure.Erasure;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;

@@ -1,5 +1,6 @@
 package org.hito.admin.retention;
 
+import org.hito.identity.erasure.CaseHolds;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.command.CommandRoute;

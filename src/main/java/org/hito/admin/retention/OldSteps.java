@@ -6,7 +6,6 @@ import java.time.Instant;
 import org.hito.identity.erasure.CaseHolds;
 import org.hito.identity.erasure.Departures;
 import org.hito.identity.erasure.StoredKind;
-import org.hito.platform.RegularWork;
 import org.hito.workflow.engine.EndedProcesses;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;

@@ -80,7 +80,6 @@ class PeoplePages {
 
     @TodayOnly
     @GetMapping("/new")
-    @TodayOnly
     String blank(Model model) {
         people.require(Role.ADMINISTRATOR);
         model.addAttribute("entered", new NewPerson("", "", "", Set.of()));

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.admin.retention.ErasePerson;
-import org.hito.admin.retention.Ground;
 import org.hito.admin.retention.KeepingOverview;
 import org.hito.admin.retention.LeftBehind;
 import org.hito.admin.retention.PersonErasure;

@@ -17,7 +17,6 @@ import org.hito.initiative.InitiativeChoice;
 import org.hito.initiative.InitiativeChoices;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
-import org.hito.workflow.task.ActTold;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;

@@ -22,7 +22,6 @@ import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
 import org.hito.platform.StateMoved;
 import org.hito.platform.past.TodayOnly;
-import org.hito.workflow.task.ActTold;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Controller;

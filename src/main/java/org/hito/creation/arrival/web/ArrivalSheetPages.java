@@ -48,7 +48,6 @@ class ArrivalSheetPages {
 
     @TodayOnly
     @GetMapping("/initiatives/brought-in/file")
-    @TodayOnly
     String blank() {
         forms.form(BringInInitiativeStart.class, null);
         return "creation/arrival-file";

@@ -64,7 +64,6 @@ class PlanPages {
     /** @param longer shows at once what moves if the running phase takes three weeks more */
     @TodayOnly
     @GetMapping("/initiatives/{id}/plan")
-    @TodayOnly
     String form(@PathVariable String id, @RequestParam(defaultValue = "false") boolean longer, Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
         Phase phase = initiative.phase();
