@@ -52,19 +52,22 @@ class CommandRoutesTest {
                 .filter(Objects::nonNull)
                 .map(Route::toString)
                 .collect(Collectors.toSet());
+        Map<String, HandlerMethod> routes = routes();
+        // The controller of a custom page may serve it under a second path.
+        Set<HandlerMethod> ofCommands = declared.stream().map(routes::get).collect(Collectors.toSet());
         List<String> unexplained = new ArrayList<>();
-        routes().forEach((route, handler) -> {
+        routes.forEach((route, handler) -> {
             if (!route.startsWith("GET ")
                     && handler.getBeanType().getPackageName().startsWith("org.hito")
                     && !(handler.getBean() instanceof CommandHandler)
-                    && !declared.contains(route)
+                    && !ofCommands.contains(handler)
                     && exemption(handler) == null) {
                 unexplained.add(route + " " + handler);
             }
         });
 
         assertThat(unexplained).isEmpty();
-        assertThat(routes().keySet()).as("custom pages need a controller").containsAll(declared);
+        assertThat(routes.keySet()).as("custom pages need a controller").containsAll(declared);
     }
 
     @Test

@@ -53,7 +53,7 @@ class FirmPages {
         return show(secret, opened, handed, handed.data(), List.of(), response, model);
     }
 
-    @NotACommand(NotACommand.Reason.SECRET_LINK)
+    @NotACommand(value = NotACommand.Reason.SECRET_LINK, api = "POST /api/needs/{id}/outcome")
     @PostMapping
     String tell(
             @PathVariable String secret,
@@ -81,7 +81,7 @@ class FirmPages {
     }
 
     /** Whoever got the mail wants no more of them. */
-    @NotACommand(NotACommand.Reason.SECRET_LINK)
+    @NotACommand(value = NotACommand.Reason.SECRET_LINK, api = "POST /api/contacts/{id}/withdraw")
     @PostMapping("/stop")
     String stop(@PathVariable String secret, HttpServletResponse response, Model model) {
         model.addAttribute("still", links.stop(secret) ? secret : null);

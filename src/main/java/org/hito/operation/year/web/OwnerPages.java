@@ -55,7 +55,7 @@ class OwnerPages {
     }
 
     @PostMapping
-    @NotACommand(NotACommand.Reason.SECRET_LINK)
+    @NotACommand(value = NotACommand.Reason.SECRET_LINK, api = "POST /api/initiatives/{id}/years/{year}/actions/{action}")
     String tell(
             @PathVariable String secret,
             @RequestParam(required = false) @Nullable Integer progress,

@@ -35,7 +35,7 @@ class ContactConsentPages {
         return "actor/consent";
     }
 
-    @NotACommand(NotACommand.Reason.SECRET_LINK)
+    @NotACommand(value = NotACommand.Reason.SECRET_LINK, api = "POST /api/contacts/{id}/withdraw")
     @PostMapping("/stop")
     String stop(@PathVariable String secret, HttpServletResponse response) {
         links.takeBack(secret);
