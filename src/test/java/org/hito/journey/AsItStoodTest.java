@@ -86,7 +86,12 @@ class AsItStoodTest {
 
     /** Names what differs: two long answers side by side tell nobody. */
     private static void compare(String where, JsonNode then, JsonNode asOf, List<String> different) {
-        if (then.isContainer() && then.getNodeType() == asOf.getNodeType() && then.size() == asOf.size()) {
+        if (where.endsWith("/may")) {
+            // Nothing is permitted on a past date.
+            if (!asOf.isEmpty()) {
+                different.add(where + " permits " + asOf);
+            }
+        } else if (then.isContainer() && then.getNodeType() == asOf.getNodeType() && then.size() == asOf.size()) {
             then.propertyStream()
                     .forEach(
                             it -> compare(where + "/" + it.getKey(), it.getValue(), asOf.path(it.getKey()), different));

@@ -38,8 +38,8 @@ import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;
 
 /** What an administrator says of the community holds everywhere, and is on record. */
-@HitoTest
-class CommunityWebTest {
+@HitoTest(properties = "hito.test.alone=new-community")
+class CommunityWebIT {
 
     private static final String PAGE = "/community";
 
