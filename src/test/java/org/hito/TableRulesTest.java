@@ -29,8 +29,8 @@ class TableRulesTest {
     private static final Path SOURCES = Path.of("src/main/java/org/hito");
 
     /** Comments and characters are matched too, so that a quote in them does not start a string. */
-    private static final Pattern TOKEN =
-            Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:\\\\.|[^'\\\\])'|/\\*.*?\\*/|//[^\\n]*");
+    private static final Pattern TOKEN = Pattern.compile(
+            "(?s)\"\"\".*?\"\"\"|\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:\\\\.|[^'\\\\])'|/\\*.*?\\*/|//[^\\n]*");
 
     private static final Pattern CREATE = Pattern.compile(
             "(?m)^CREATE (?:OR REPLACE |UNLOGGED )?(?:TABLE|VIEW) (?:IF NOT EXISTS )?(?:hito_past\\.)?(\\w+)");
@@ -57,11 +57,9 @@ class TableRulesTest {
 
     @Test
     void everyTableHasOneOwner() {
-        assertThat(TABLES)
-                .isNotEmpty()
-                .allSatisfy(table -> assertThat(owners(table))
-                        .as("modules whose @Tables match %s", table)
-                        .hasSize(1));
+        assertThat(TABLES).isNotEmpty().allSatisfy(table -> assertThat(owners(table))
+                .as("modules whose @Tables match %s", table)
+                .hasSize(1));
     }
 
     /** Spring Modulith sees only cycles between classes, and a dependency may exist for SQL alone. */

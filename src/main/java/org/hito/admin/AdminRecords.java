@@ -11,13 +11,12 @@ class AdminRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.withoutTable("administration")
-                        .events(
-                                "community.export-prepared",
-                                "community.exported",
-                                "upkeep.alarms-had-been-put-away",
-                                "upkeep.alarms-put-away",
-                                "upkeep.retried"));
+        return List.of(RecordType.withoutTable("administration")
+                .events(
+                        "community.export-prepared",
+                        "community.exported",
+                        "upkeep.alarms-had-been-put-away",
+                        "upkeep.alarms-put-away",
+                        "upkeep.retried"));
     }
 }

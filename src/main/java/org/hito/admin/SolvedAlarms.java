@@ -103,7 +103,10 @@ public class SolvedAlarms implements EarlierFacts {
 
     Permission permission() {
         PersonView user = people.current();
-        return Permission.granted().unless(!user.has(Role.ADMINISTRATOR) && !user.has(Role.AUDITOR), () -> new NotAllowed("problem.administrators-only"));
+        return Permission.granted()
+                .unless(
+                        !user.has(Role.ADMINISTRATOR) && !user.has(Role.AUDITOR),
+                        () -> new NotAllowed("problem.administrators-only"));
     }
 
     private PersonView reader() {

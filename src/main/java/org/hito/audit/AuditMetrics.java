@@ -30,7 +30,8 @@ class AuditMetrics implements MeterBinder {
         if (last != null) {
             long age = Duration.between(last, clock.instant()).toSeconds();
             Gauge.builder("hito.checkpoint.age.seconds", () -> age)
-                    .description("Time since the audit log was last compared with its checkpoints, which happens hourly.")
+                    .description(
+                            "Time since the audit log was last compared with its checkpoints, which happens hourly.")
                     .register(registry);
         }
     }

@@ -17,7 +17,6 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Row;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.Comparison.Share;
@@ -55,10 +54,7 @@ public class RecordCheck {
 
     @Autowired
     RecordCheck(
-            Comparison.Source declared,
-            JdbcTemplate jdbc,
-            JsonMapper json,
-            PlatformTransactionManager transactions) {
+            Comparison.Source declared, JdbcTemplate jdbc, JsonMapper json, PlatformTransactionManager transactions) {
         this(declared, jdbc, json, transactions, READ_WHOLE);
     }
 
@@ -85,8 +81,9 @@ public class RecordCheck {
 
     /** Compares all that holds now. */
     public List<Difference> compare() {
-        List<Difference> found = Objects.requireNonNull(moment.execute(status ->
-                Stream.concat(differences(it -> true).stream(), declared.check(null).stream()).toList()));
+        List<Difference> found = Objects.requireNonNull(
+                moment.execute(status -> Stream.concat(differences(it -> true).stream(), declared.check(null).stream())
+                        .toList()));
         last = found;
         return found;
     }
@@ -262,9 +259,7 @@ public class RecordCheck {
             int end = Math.min(i + most, initiatives.size());
             UUID until = end == initiatives.size()
                     ? LAST
-                    : new AuditStream(initiatives.get(end))
-                            .initiative()
-                            .orElseThrow();
+                    : new AuditStream(initiatives.get(end)).initiative().orElseThrow();
             shares.put(new Share(from, until, true), initiatives.subList(i, end));
             from = until;
         }
@@ -281,7 +276,10 @@ public class RecordCheck {
     }
 
     private static void compare(
-            List<Comparison> kinds, List<RecordPairs> pairs, Function<Comparison, List<Row>> rows, List<Difference> found) {
+            List<Comparison> kinds,
+            List<RecordPairs> pairs,
+            Function<Comparison, List<Row>> rows,
+            List<Difference> found) {
         for (int i = 0; i < pairs.size(); i++) {
             rows.apply(kinds.get(i)).forEach(pairs.get(i)::kept);
             pairs.get(i).differences(found::add);

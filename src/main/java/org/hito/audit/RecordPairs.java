@@ -11,7 +11,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Row;
@@ -209,8 +208,8 @@ final class RecordPairs {
 
     private void differences(Key key, Side told, Side kept, Consumer<Difference> found) {
         // looked for once something differs, and then once
-        SingletonSupplier<Optional<String>> page = SingletonSupplier.of(() ->
-                Optional.ofNullable(kept.path == null ? kind.missedOn(new AuditStream(key.stream), ids(key)) : kept.path));
+        SingletonSupplier<Optional<String>> page = SingletonSupplier.of(() -> Optional.ofNullable(
+                kept.path == null ? kind.missedOn(new AuditStream(key.stream), ids(key)) : kept.path));
         for (String field : kind.fields()) {
             Value entered = told.value(field);
             Value stands = kept.value(field);

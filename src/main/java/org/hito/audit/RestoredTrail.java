@@ -63,7 +63,8 @@ public final class RestoredTrail {
     public @Nullable Lost tell(Instant backup, long checkpoint, String person) {
         Checkpoints checkpoints = goingOn();
         Lost lost = former == null ? null : lost(checkpoints(former).pins());
-        TrailEntry entry = TrailEntry.of(AuditStream.SYSTEM, lost == null ? "audit.restored-elsewhere" : "audit.restored")
+        TrailEntry entry = TrailEntry.of(
+                        AuditStream.SYSTEM, lost == null ? "audit.restored-elsewhere" : "audit.restored")
                 .with("backup", backup.toString())
                 .with("checkpoint", checkpoint)
                 .with(

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Row;
 import org.hito.platform.Ids;
 import org.hito.platform.database.Among;

@@ -1,6 +1,5 @@
 package org.hito.command;
 
-
 /** A command without input. */
 public interface ButtonCommand<S, R> extends Command<S, R> {
 

@@ -3,7 +3,6 @@ package org.hito.command;
 import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 
-
 /**
  * A change that a user or a program can request. Implement {@link ButtonCommand}, {@link InputCommand} or the workflow
  * module's {@code FormCommand}, and annotate the class with {@link CommandRoute}.

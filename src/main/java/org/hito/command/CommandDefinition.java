@@ -92,14 +92,19 @@ public record CommandDefinition<S, R>(
     }
 
     private static Type argument(Object bean, Class<?> role, int index) {
-        return resolved(ResolvableType.forClass(AopUtils.getTargetClass(bean)).as(role).getGeneric(index)).getType();
+        return resolved(ResolvableType.forClass(AopUtils.getTargetClass(bean))
+                        .as(role)
+                        .getGeneric(index))
+                .getType();
     }
 
     private static ResolvableType resolved(ResolvableType type) {
         return type.hasGenerics()
                 ? ResolvableType.forClassWithGenerics(
                         type.toClass(),
-                        Arrays.stream(type.getGenerics()).map(CommandDefinition::resolved).toArray(ResolvableType[]::new))
+                        Arrays.stream(type.getGenerics())
+                                .map(CommandDefinition::resolved)
+                                .toArray(ResolvableType[]::new))
                 : ResolvableType.forClass(type.toClass());
     }
 
@@ -127,6 +132,7 @@ public record CommandDefinition<S, R>(
         }
         return responseType == null
                 ? response.build()
-                : response.body(ReadOnce.during(() -> view.apply(result == None.NONE ? subjects.find(target) : result)));
+                : response.body(
+                        ReadOnce.during(() -> view.apply(result == None.NONE ? subjects.find(target) : result)));
     }
 }

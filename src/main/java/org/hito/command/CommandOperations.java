@@ -1,12 +1,12 @@
 package org.hito.command;
 
-import io.swagger.v3.oas.models.media.StringSchema;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.PathItem;
 import io.swagger.v3.oas.models.media.Content;
 import io.swagger.v3.oas.models.media.MediaType;
 import io.swagger.v3.oas.models.media.Schema;
+import io.swagger.v3.oas.models.media.StringSchema;
 import io.swagger.v3.oas.models.parameters.PathParameter;
 import io.swagger.v3.oas.models.parameters.QueryParameter;
 import io.swagger.v3.oas.models.parameters.RequestBody;
@@ -40,7 +40,10 @@ class CommandOperations implements GlobalOpenApiCustomizer {
                     .operation(PathItem.HttpMethod.valueOf(api.method().name()), operation(definition, document));
         }
         // Resolving a schema also adds empty placeholders that springdoc left behind for other operations.
-        document.getComponents().getSchemas().entrySet().removeIf(it -> !before.contains(it.getKey()) && isEmpty(it.getValue()));
+        document.getComponents()
+                .getSchemas()
+                .entrySet()
+                .removeIf(it -> !before.contains(it.getKey()) && isEmpty(it.getValue()));
     }
 
     private static boolean isEmpty(Schema<?> schema) {
@@ -53,13 +56,17 @@ class CommandOperations implements GlobalOpenApiCustomizer {
                 .operationId(definition.operationId())
                 .summary(route.summary())
                 .addTagsItem(ApiConventions.tag(definition.type()));
-        definition.api().variables().forEach((name, type) ->
-                operation.addParametersItem(new PathParameter().name(name).schema(schema(type, document))));
+        definition
+                .api()
+                .variables()
+                .forEach((name, type) -> operation.addParametersItem(
+                        new PathParameter().name(name).schema(schema(type, document))));
         for (String declaration : route.query()) {
             String[] parts = declaration.split("=", 2);
             // The resolved schema is shared by all string parameters, so a default needs a schema of its own.
             Schema<?> text = parts.length == 2 ? new StringSchema()._default(parts[1]) : schema(String.class, document);
-            operation.addParametersItem(new QueryParameter().name(parts[0]).required(false).schema(text));
+            operation.addParametersItem(
+                    new QueryParameter().name(parts[0]).required(false).schema(text));
         }
         Class<?> body = bodyType(definition);
         if (body != null) {
@@ -72,7 +79,8 @@ class CommandOperations implements GlobalOpenApiCustomizer {
         if (response != null) {
             success.content(content("*/*", response, document));
         }
-        operation.responses(new ApiResponses().addApiResponse(String.valueOf(route.status().value()), success));
+        operation.responses(
+                new ApiResponses().addApiResponse(String.valueOf(route.status().value()), success));
         ApiConventions.addErrorResponses(operation, true);
         return operation;
     }
@@ -91,6 +99,7 @@ class CommandOperations implements GlobalOpenApiCustomizer {
     }
 
     private static Schema<?> schema(Type type, OpenAPI document) {
-        return SpringDocAnnotationsUtils.extractSchema(document.getComponents(), type, null, null, document.getSpecVersion());
+        return SpringDocAnnotationsUtils.extractSchema(
+                document.getComponents(), type, null, null, document.getSpecVersion());
     }
 }

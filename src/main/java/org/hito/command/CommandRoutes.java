@@ -51,7 +51,10 @@ public class CommandRoutes implements SmartInitializingSingleton {
                 .findFirst()
                 .orElseThrow();
         mapping.registerMapping(
-                RequestMappingInfo.paths(path).methods(httpMethod).options(mapping.getBuilderConfiguration()).build(),
+                RequestMappingInfo.paths(path)
+                        .methods(httpMethod)
+                        .options(mapping.getBuilderConfiguration())
+                        .build(),
                 handler,
                 method);
     }

@@ -35,7 +35,8 @@ public class Commands {
             List<ApiView<?, ?>> allViews = views.stream().toList();
             Map<Class<?>, CommandDefinition<?, ?>> all = new LinkedHashMap<>();
             commands.orderedStream()
-                    .forEach(it -> all.put(AopUtils.getTargetClass(it), CommandDefinition.of(it, allLoaders, allViews)));
+                    .forEach(
+                            it -> all.put(AopUtils.getTargetClass(it), CommandDefinition.of(it, allLoaders, allViews)));
             return all;
         });
         this.checks = checks;
@@ -48,14 +49,16 @@ public class Commands {
 
     @SuppressWarnings("unchecked")
     public <S, R> CommandDefinition<S, R> definition(Class<? extends Command<S, R>> type) {
-        return (CommandDefinition<S, R>) Objects.requireNonNull(definitions.obtain().get(type), type::getName);
+        return (CommandDefinition<S, R>)
+                Objects.requireNonNull(definitions.obtain().get(type), type::getName);
     }
 
     /** The {@code may} entries of the commands that the current user may run on this record now. */
     @SuppressWarnings("unchecked")
     public <S> List<String> may(S subject) {
         return all().stream()
-                .filter(it -> it.subjectType().isInstance(subject) && !it.route().may().isEmpty())
+                .filter(it -> it.subjectType().isInstance(subject)
+                        && !it.route().may().isEmpty())
                 .filter(it -> permits((Command<S, ?>) it.command(), subject))
                 .map(it -> it.route().may())
                 .distinct()
@@ -65,7 +68,10 @@ public class Commands {
     /** Whether a page should offer this command. */
     @SuppressWarnings("unchecked")
     public <S> boolean permits(Class<? extends Command<S, ?>> type, S subject) {
-        return permits((Command<S, ?>) Objects.requireNonNull(definitions.obtain().get(type)).command(), subject);
+        return permits(
+                (Command<S, ?>)
+                        Objects.requireNonNull(definitions.obtain().get(type)).command(),
+                subject);
     }
 
     private static <S> boolean permits(Command<S, ?> command, S subject) {

@@ -3,7 +3,6 @@ package org.hito.command;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-
 /** An input that collects unknown JSON keys, so that they are reported together with its other errors. */
 public interface ExtraKeys {
 

@@ -14,7 +14,6 @@ import org.hito.form.typed.TypedText;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 
-
 /** Parses the fields of a command's input and collects their errors. An invalid field yields a placeholder value. */
 public final class InputCheck {
 

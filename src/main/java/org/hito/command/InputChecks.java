@@ -14,7 +14,6 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-
 /** Starts the validation of a command's input, and rejects invalid input with translated messages. */
 @Component
 public class InputChecks {

@@ -2,7 +2,6 @@ package org.hito.command;
 
 import org.jspecify.annotations.Nullable;
 
-
 /**
  * A command with a few fields that are part of another page.
  *

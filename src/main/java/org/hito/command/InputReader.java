@@ -50,7 +50,8 @@ class InputReader {
         return new MethodParameter(EXECUTE, 1).withContainingClass(definition.type());
     }
 
-    Object fromBody(CommandDefinition<?, ?> definition, HttpServletRequest request) throws IOException, ServletException {
+    Object fromBody(CommandDefinition<?, ?> definition, HttpServletRequest request)
+            throws IOException, ServletException {
         if (!(definition.command() instanceof InputCommand)) {
             return None.NONE;
         }

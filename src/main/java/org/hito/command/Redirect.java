@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.Map;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-
 /** The page that the browser opens after a command, and the flash attributes that this page receives. */
 public record Redirect(String path, Map<String, Object> flash) {
 

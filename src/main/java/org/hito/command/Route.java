@@ -23,7 +23,8 @@ public record Route(RequestMethod method, String path, Map<String, Class<?>> var
         String[] parts = declaration.split(" ", 2);
         Map<String, Class<?>> variables = new LinkedHashMap<>();
         VARIABLE.matcher(parts[1]).results().forEach(it -> variables.put(it.group(1), type(it.group(2))));
-        return new Route(RequestMethod.valueOf(parts[0]), VARIABLE.matcher(parts[1]).replaceAll("{$1}"), variables);
+        return new Route(
+                RequestMethod.valueOf(parts[0]), VARIABLE.matcher(parts[1]).replaceAll("{$1}"), variables);
     }
 
     private static Class<?> type(@Nullable String name) {

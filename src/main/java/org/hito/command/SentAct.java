@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 public record SentAct(
         @Nullable String grounds,
         @Schema(format = "date") @Nullable String until,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {
 
     public static SentAct of(@Nullable String grounds, @Nullable String until) {
         return new SentAct(grounds, until, null);

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param others keys that have no place in it
  */
 public record SentGrounds(
-        @Nullable String grounds,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {
+        @Nullable String grounds, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {
 
     public static SentGrounds of(@Nullable String grounds) {
         return new SentGrounds(grounds, null);

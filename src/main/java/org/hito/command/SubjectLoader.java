@@ -3,7 +3,6 @@ package org.hito.command;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-
 /**
  * Loads the record that a command acts on. One bean serves all commands with this subject type. A command that needs
  * something else implements this interface itself.

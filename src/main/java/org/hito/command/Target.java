@@ -13,7 +13,6 @@ import org.springframework.util.MultiValueMap;
 import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.util.UriComponentsBuilder;
 
-
 /** The path variables and request parameters that identify a command's subject. */
 public record Target(Map<String, String> variables, MultiValueMap<String, String> parameters) {
 
@@ -79,6 +78,9 @@ public record Target(Map<String, String> variables, MultiValueMap<String, String
 
     /** Fills the variables of a path template. */
     public String expand(String template) {
-        return UriComponentsBuilder.fromUriString(template).encode().buildAndExpand(variables).toUriString();
+        return UriComponentsBuilder.fromUriString(template)
+                .encode()
+                .buildAndExpand(variables)
+                .toUriString();
     }
 }

@@ -145,7 +145,15 @@ class HistorySight {
 
         static Glance ofAuditor(UUID reader) {
             return new Glance(
-                    Sight.AUDIT, reader, Long.MAX_VALUE, ClosedPapers.NONE, Set.of(), Set.of(), item -> false, Set::of, entry -> ReadRule.AUDITORS);
+                    Sight.AUDIT,
+                    reader,
+                    Long.MAX_VALUE,
+                    ClosedPapers.NONE,
+                    Set.of(),
+                    Set.of(),
+                    item -> false,
+                    Set::of,
+                    entry -> ReadRule.AUDITORS);
         }
 
         HistoryEntry cut(HistoryEntry entry) {
@@ -270,7 +278,15 @@ class HistorySight {
                 ? projects.shown().stream().map(UUID::toString).collect(Collectors.toUnmodifiableSet())
                 : Set.of();
         return new Glance(
-                sight, reader, submitted, closed, open, shown, this::isRecusedFrom, receipts(initiative.id()), types::readRule);
+                sight,
+                reader,
+                submitted,
+                closed,
+                open,
+                shown,
+                this::isRecusedFrom,
+                receipts(initiative.id()),
+                types::readRule);
     }
 
     /** The same of several at once, by their ids. */
@@ -299,12 +315,14 @@ class HistorySight {
                         id -> new Glance(
                                 Objects.requireNonNull(sights.get(id)),
                                 reader,
-                                submitted.getOrDefault(AuditStream.initiative(id).name(), 0L),
+                                submitted.getOrDefault(
+                                        AuditStream.initiative(id).name(), 0L),
                                 closed.getOrDefault(id, ClosedPapers.NONE),
                                 open,
                                 shown,
                                 this::isRecusedFrom,
-                                receipts(id), types::readRule)));
+                                receipts(id),
+                                types::readRule)));
     }
 
     private boolean isRecusedFrom(UUID item) {

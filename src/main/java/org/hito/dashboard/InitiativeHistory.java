@@ -196,8 +196,8 @@ public class InitiativeHistory {
     private List<Told> told(List<HistoryEntry> entries, Map<UUID, String> about, Predicate<HistoryEntry> open) {
         Function<HistoryEntry, PeopleNames.@Nullable Name> actors = actedFor.in(entries);
         Map<HistoryEntry, HistoryEntry> held = holders.in(entries);
-        Map<UUID, String> named = names.in(Stream.concat(entries.stream(), held.values().stream())
-                .toList());
+        Map<UUID, String> named =
+                names.in(Stream.concat(entries.stream(), held.values().stream()).toList());
         Map<String, String> subjects = subjects(entries.stream()
                 .filter(it -> it.event().startsWith(TASK) && open.test(it))
                 .toList());

@@ -151,7 +151,9 @@ public class LatelyDone {
                         + " ORDER BY e.at DESC, e.seq DESC LIMIT :limit) e")
                 .param(
                         "streams",
-                        each.stream().map(it -> AuditStream.initiative(it).name()).toArray(String[]::new))
+                        each.stream()
+                                .map(it -> AuditStream.initiative(it).name())
+                                .toArray(String[]::new))
                 .params(inTime(from, to))
                 .query(FOUND)
                 .list()

@@ -56,8 +56,7 @@ class PathWords {
                 .flatMap(it -> Ids.find(it).stream())
                 .reduce((first, last) -> names.containsKey(last) ? last : first)
                 .or(() -> askedFor(path, names))
-                .map(it -> thing(
-                        kind, it, names.get(it), hasTitle(steps.get(0)) && isAt(steps, it)))
+                .map(it -> thing(kind, it, names.get(it), hasTitle(steps.get(0)) && isAt(steps, it)))
                 .orElseGet(() -> say("place.named", kind));
         String whole = part(steps).map(it -> say("place.part", thing, it)).orElse(thing);
         return day(path).map(it -> say("place.at", whole, it)).orElse(whole);

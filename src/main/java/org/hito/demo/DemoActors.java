@@ -30,7 +30,13 @@ class DemoActors {
     private final FormCommands commands;
     private final Commands runner;
 
-    DemoActors(DemoActs acts, ReadActorFile reading, Organisations organisations, ChangeOrganisation change, FormCommands commands, Commands runner) {
+    DemoActors(
+            DemoActs acts,
+            ReadActorFile reading,
+            Organisations organisations,
+            ChangeOrganisation change,
+            FormCommands commands,
+            Commands runner) {
         this.acts = acts;
         this.reading = reading;
         this.organisations = organisations;
@@ -53,7 +59,8 @@ class DemoActors {
         acts.run(by, () -> organisations.firms().stream()
                 .map(it -> organisations.get(UUID.fromString(it.value())))
                 .filter(it -> it.constituted() == null)
-                .forEach(it -> commands.submit(ChangeOrganisation.class, it.id(), change.formData(it).put("constituted", true))));
+                .forEach(it -> commands.submit(
+                        ChangeOrganisation.class, it.id(), change.formData(it).put("constituted", true))));
     }
 
     private static byte[] content() {

@@ -63,13 +63,17 @@ class DemoBodies {
 
     private void add(BodyKind kind, Council told, @Nullable UUID initiative) {
         CouncilRule rule = told.rule() == null ? CouncilRule.SIMPLE : told.rule();
-        UUID body = addBody.addToDemonstration(kind, told.name(), rule, initiative).id();
+        UUID body =
+                addBody.addToDemonstration(kind, told.name(), rule, initiative).id();
         told.seats().forEach(it -> seat(body, it, told.founded()));
     }
 
     private void seat(UUID body, SeatOf seat, LocalDate since) {
         Position position = Position.valueOf(seat.position());
-        runner.run(AddSeat.class, Target.of(body), new AddSeat.NewSeat(position, seat.institution(), Sector.valueOf(seat.sector())));
+        runner.run(
+                AddSeat.class,
+                Target.of(body),
+                new AddSeat.NewSeat(position, seat.institution(), Sector.valueOf(seat.sector())));
         List<Seat> seats = bodies.seats(body);
         UUID id = seats.get(seats.size() - 1).id();
         FirmPost post = seat.post() == null ? null : FirmPost.valueOf(seat.post());
@@ -83,7 +87,10 @@ class DemoBodies {
                 .findFirst()
                 .orElseThrow()
                 .id();
-        runner.run(GiveSubstitute.class, Target.of(body).with("seat", seat), new GiveSubstitute.Substitute(substitute.person(), substitute.since(), null));
+        runner.run(
+                GiveSubstitute.class,
+                Target.of(body).with("seat", seat),
+                new GiveSubstitute.Substitute(substitute.person(), substitute.since(), null));
     }
 
     /** The promoter council of the community. */

@@ -38,7 +38,13 @@ class DemoEncounters {
     private final FormCommands commands;
     private final Commands runner;
 
-    DemoEncounters(Encounters encounters, MyTasks tasks, HandleTask handle, CompleteTask complete, FormCommands commands, Commands runner) {
+    DemoEncounters(
+            Encounters encounters,
+            MyTasks tasks,
+            HandleTask handle,
+            CompleteTask complete,
+            FormCommands commands,
+            Commands runner) {
         this.encounters = encounters;
         this.tasks = tasks;
         this.handle = handle;
@@ -62,10 +68,17 @@ class DemoEncounters {
     /** What became of those who met there. */
     private void at(UUID encounter, StockAct it) {
         switch (it.what()) {
-            case "door" -> runner.run(MarkGuests.class, Target.of(encounter), new SentMarks(marks(encounter, it.data()), null));
-            case "agreed" -> commands.submit(AgreeContact.class, encounter, chosen(commands.form(AgreeContact.class, encounter), "firm", it));
+            case "door" ->
+                runner.run(MarkGuests.class, Target.of(encounter), new SentMarks(marks(encounter, it.data()), null));
+            case "agreed" ->
+                commands.submit(
+                        AgreeContact.class,
+                        encounter,
+                        chosen(commands.form(AgreeContact.class, encounter), "firm", it));
             default ->
-                commands.submit(RecordDeal.class, encounter,
+                commands.submit(
+                        RecordDeal.class,
+                        encounter,
                         chosen(commands.form(RecordDeal.class, encounter), "seller", it)
                                 .put("day", it.day().toString()));
         }
@@ -98,8 +111,7 @@ class DemoEncounters {
         Handed handed = commands.form(RecordDeal.class, encounter);
         List<SentMark> marks = new ArrayList<>();
         data.path("came")
-                .forEach(it -> marks.add(
-                        new SentMark(option(handed, "seller", it.asString()), null, true, null)));
+                .forEach(it -> marks.add(new SentMark(option(handed, "seller", it.asString()), null, true, null)));
         data.path("unannounced").forEach(it -> marks.add(new SentMark(null, it.asString(), true, null)));
         return marks;
     }

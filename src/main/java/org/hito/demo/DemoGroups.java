@@ -40,7 +40,8 @@ class DemoGroups {
                         .map(it -> new Act(
                                 it.by(),
                                 it.day(),
-                                () -> commands.submit(FormWorkingGroup.class, initiatives.named(it.initiative()), answers(it))))
+                                () -> commands.submit(
+                                        FormWorkingGroup.class, initiatives.named(it.initiative()), answers(it))))
                         .toList());
     }
 

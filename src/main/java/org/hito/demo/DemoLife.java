@@ -57,7 +57,6 @@ class DemoLife {
     private static final Set<String> OF_CONDITIONS = Set.of("meet-condition", "verify-condition");
     private static final String OPINION = "give-opinion";
 
-
     private final DemoActs acts;
     private final DemoTexts texts;
     private final DemoInitiatives initiatives;
@@ -73,7 +72,21 @@ class DemoLife {
     private final Recuse recuse;
     private final JsonMapper json;
 
-    DemoLife(DemoActs acts, DemoTexts texts, DemoInitiatives initiatives, FormCommands commands, InboxTasks tasks, DemoVotes votes, DemoBodies bodies, DemoActors actors, Consultations consultations, Commands runner, HoldInitiative hold, ResumeInitiative resume, Recuse recuse, JsonMapper json) {
+    DemoLife(
+            DemoActs acts,
+            DemoTexts texts,
+            DemoInitiatives initiatives,
+            FormCommands commands,
+            InboxTasks tasks,
+            DemoVotes votes,
+            DemoBodies bodies,
+            DemoActors actors,
+            Consultations consultations,
+            Commands runner,
+            HoldInitiative hold,
+            ResumeInitiative resume,
+            Recuse recuse,
+            JsonMapper json) {
         this.acts = acts;
         this.texts = texts;
         this.initiatives = initiatives;
@@ -146,7 +159,10 @@ class DemoLife {
     private boolean play(Life life, Step step, int done) {
         if (step.what().equals(REGISTER)) {
             ObjectNode registration = (ObjectNode) texts.spoken(life.registration(), life.words(), acts.today());
-            acts.as(DIRECTOR, () -> commands.submit(RegisterInitiativeStart.class, RegisterInitiativeStart.demonstration(), registration));
+            acts.as(
+                    DIRECTOR,
+                    () -> commands.submit(
+                            RegisterInitiativeStart.class, RegisterInitiativeStart.demonstration(), registration));
             return true;
         }
         UUID initiative = initiatives.named(life.registration().path("name").asString());
@@ -169,10 +185,18 @@ class DemoLife {
     private void act(UUID initiative, Step step) {
         String grounds = String.valueOf(step.grounds());
         switch (step.what()) {
-            case "end-opinions" -> runner.run(CloseConsultation.class, Target.of(asked(initiative)), SentGrounds.of(grounds));
+            case "end-opinions" ->
+                runner.run(CloseConsultation.class, Target.of(asked(initiative)), SentGrounds.of(grounds));
             case "recuse" ->
-                runner.run(Recuse.class, Target.of(votes.open(initiative, null).orElseThrow().id()), new SentRecusal(grounds, null, null));
-            case "hold" -> runner.run(HoldInitiative.class, Target.of(initiative), SentAct.of(grounds, Objects.toString(step.untilDate(), "")));
+                runner.run(
+                        Recuse.class,
+                        Target.of(votes.open(initiative, null).orElseThrow().id()),
+                        new SentRecusal(grounds, null, null));
+            case "hold" ->
+                runner.run(
+                        HoldInitiative.class,
+                        Target.of(initiative),
+                        SentAct.of(grounds, Objects.toString(step.untilDate(), "")));
             case "resume" -> runner.run(ResumeInitiative.class, Target.of(initiative), SentAct.of(grounds, null));
             default -> throw new IllegalStateException("The demonstration knows no step " + step.what());
         }

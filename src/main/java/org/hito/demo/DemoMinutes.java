@@ -33,13 +33,17 @@ class DemoMinutes {
     void approve(UUID body, String statement) {
         UUID drafted = last(body);
         acts.run(CHAIR, () -> runner.run(ApproveMinutes.class, Target.of(drafted)));
-        acts.run(CHAIR, () -> runner.run(SignMinutes.class, Target.of(drafted), new SentSignature(PASSWORD, statement, null)));
+        acts.run(
+                CHAIR,
+                () -> runner.run(SignMinutes.class, Target.of(drafted), new SentSignature(PASSWORD, statement, null)));
     }
 
     /** With the second signature they are closed. */
     void close(UUID body, String statement) {
         UUID drafted = last(body);
-        acts.run(SECRETARY, () -> runner.run(SignMinutes.class, Target.of(drafted), new SentSignature(PASSWORD, statement, null)));
+        acts.run(
+                SECRETARY,
+                () -> runner.run(SignMinutes.class, Target.of(drafted), new SentSignature(PASSWORD, statement, null)));
     }
 
     private UUID last(UUID body) {

@@ -51,7 +51,9 @@ class DemoNeeds {
     void step(UUID initiative, ObjectNode data, LocalDate day) {
         String name = data.path(HELPED).asString();
         data.put("reachedOn", day.toString())
-                .put(HELPED, chosen(commands.form(RecordMarketStep.class, initiative), HELPED, it -> it.endsWith(name)));
+                .put(
+                        HELPED,
+                        chosen(commands.form(RecordMarketStep.class, initiative), HELPED, it -> it.endsWith(name)));
         commands.submit(RecordMarketStep.class, initiative, data);
     }
 

@@ -40,7 +40,8 @@ class DemoNetworks {
         ObjectNode data = it.data();
         if (it.what().equals("network")) {
             data.put("foundedOn", it.day().toString());
-            commands.submit(FoundNetwork.class, initiative, named(commands.form(FoundNetwork.class, initiative), data, FIRMS));
+            commands.submit(
+                    FoundNetwork.class, initiative, named(commands.form(FoundNetwork.class, initiative), data, FIRMS));
             return;
         }
         UUID network = networks.of(initiative).stream()
@@ -50,12 +51,18 @@ class DemoNetworks {
                 .orElseThrow(() -> new IllegalStateException("No network is called " + it.of()));
         data.put(DAY, it.day().toString());
         switch (it.what()) {
-            case "network-join" -> commands.submit(JoinNetwork.class, network, named(commands.form(JoinNetwork.class, network), data, FIRM));
-            case "network-leave" -> commands.submit(LeaveNetwork.class, network, named(commands.form(LeaveNetwork.class, network), data, FIRM));
+            case "network-join" ->
+                commands.submit(
+                        JoinNetwork.class, network, named(commands.form(JoinNetwork.class, network), data, FIRM));
+            case "network-leave" ->
+                commands.submit(
+                        LeaveNetwork.class, network, named(commands.form(LeaveNetwork.class, network), data, FIRM));
             default -> {
                 ObjectNode told = named(commands.form(RecordNetworkEvent.class, network), data, FIRMS);
                 commands.submit(RecordNetworkEvent.class, network, (ObjectNode) acts.withEvidence(
-                        told, initiative, commands.form(RecordNetworkEvent.class, network).reference()));
+                        told,
+                        initiative,
+                        commands.form(RecordNetworkEvent.class, network).reference()));
             }
         }
     }

@@ -148,7 +148,10 @@ class DemoProjects {
             case OPINION ->
                 acts.run(
                         DIRECTOR,
-                        () -> runner.run(CloseConsultation.class, Target.of(UUID.fromString(task.businessKey())), SentGrounds.of("Ya se oyó a quienes conocen el tema de cerca.")));
+                        () -> runner.run(
+                                CloseConsultation.class,
+                                Target.of(UUID.fromString(task.businessKey())),
+                                SentGrounds.of("Ya se oyó a quienes conocen el tema de cerca.")));
             case DemoVotes.TASK -> {
                 if (venture.votes() != null) {
                     venture.votes().forEach(it -> votes.cast(initiative, project, it));

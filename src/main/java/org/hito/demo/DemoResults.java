@@ -67,7 +67,8 @@ class DemoResults {
     private void act(Finding it, UUID initiative) {
         switch (it.what()) {
             case "register" -> actors.bring();
-            case "firms" -> runner.run(RecordLines.class, Target.of(initiative), new RecordLines.SentLines(text(it), null));
+            case "firms" ->
+                runner.run(RecordLines.class, Target.of(initiative), new RecordLines.SentLines(text(it), null));
             case "indicator" -> commands.submit(DefineIndicator.class, initiative, it.data());
             case "design" -> commands.submit(DesignEvaluation.class, initiative, it.data());
             case "targets" -> commands.submit(AddTargets.class, named(initiative, it), it.data());
@@ -92,8 +93,11 @@ class DemoResults {
     private void measured(UUID initiative, Finding it) {
         UUID indicator = named(initiative, it);
         ObjectNode data = (ObjectNode) acts.withEvidence(
-                it.data(), initiative, commands.form(RecordMeasurement.class, indicator).reference());
-        commands.submit(RecordMeasurement.class, indicator, data.put("day", it.day().toString()));
+                it.data(),
+                initiative,
+                commands.form(RecordMeasurement.class, indicator).reference());
+        commands.submit(
+                RecordMeasurement.class, indicator, data.put("day", it.day().toString()));
     }
 
     private UUID named(UUID initiative, Finding it) {

@@ -53,7 +53,6 @@ class DemoSession {
     private static final int MINUTES_CLOSED = 3;
     private static final String SECRETARY = "secretary";
 
-
     private final DemoActs acts;
     private final DemoMinutes minutes;
     private final RoundList rounds;
@@ -70,7 +69,22 @@ class DemoSession {
     private final ShowHands showHands;
     private final CommunityCalendar calendar;
 
-    DemoSession(DemoActs acts, DemoMinutes minutes, RoundList rounds, DemoBodies bodies, Bodies councils, AgendaItems items, DemoInitiatives initiatives, NoticePeriod notice, ConveneSession convene, SessionList sessions, TakeAttendance attendance, CastBallot cast, Commands runner, ShowHands showHands, CommunityCalendar calendar) {
+    DemoSession(
+            DemoActs acts,
+            DemoMinutes minutes,
+            RoundList rounds,
+            DemoBodies bodies,
+            Bodies councils,
+            AgendaItems items,
+            DemoInitiatives initiatives,
+            NoticePeriod notice,
+            ConveneSession convene,
+            SessionList sessions,
+            TakeAttendance attendance,
+            CastBallot cast,
+            Commands runner,
+            ShowHands showHands,
+            CommunityCalendar calendar) {
         this.acts = acts;
         this.minutes = minutes;
         this.rounds = rounds;
@@ -186,14 +200,20 @@ class DemoSession {
         point.attendance().forEach((member, mode) -> moves.put(seat(seats, member), mode));
         acts.run(SECRETARY, begin.plus(A_MOMENT), () -> attendance.execute(id, moves));
         Instant now = begin.plus(A_MOMENT.multipliedBy(3));
-        acts.run(SECRETARY, now, () -> runner.run(OpenPoint.class, Target.of(id).with("number", at.number()), SentWords.NONE));
+        acts.run(
+                SECRETARY,
+                now,
+                () -> runner.run(OpenPoint.class, Target.of(id).with("number", at.number()), SentWords.NONE));
         if (point.hands() == null) {
             return;
         }
         UUID round = rounds.last(at.item()).orElseThrow().id();
         if (point.recused() != null) {
             now = now.plus(A_MOMENT);
-            acts.run(point.recused(), now, () -> runner.run(Recuse.class, Target.of(round), new SentRecusal(point.grounds(), null, null)));
+            acts.run(
+                    point.recused(),
+                    now,
+                    () -> runner.run(Recuse.class, Target.of(round), new SentRecusal(point.grounds(), null, null)));
         }
         for (Cast vote : point.votes() == null ? List.<Cast>of() : point.votes()) {
             now = now.plus(A_MOMENT);
@@ -204,7 +224,10 @@ class DemoSession {
                 .toList();
         now = now.plus(A_MOMENT.multipliedBy(8));
         acts.run(SECRETARY, now, () -> showHands.execute(id, at.number(), hands));
-        acts.run(SECRETARY, now.plus(A_MOMENT), () -> runner.run(CountPoint.class, Target.of(id).with("number", at.number())));
+        acts.run(
+                SECRETARY,
+                now.plus(A_MOMENT),
+                () -> runner.run(CountPoint.class, Target.of(id).with("number", at.number())));
     }
 
     private UUID seat(List<SessionSeat> seats, String member) {

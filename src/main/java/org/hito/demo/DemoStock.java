@@ -59,7 +59,22 @@ class DemoStock {
     private final Map<String, String> registered = new HashMap<>();
     private final FormCommands commands;
 
-    DemoStock(DemoActs acts, ChargeList charges, Contributions contributions, Organisations organisations, DemoNeeds needs, PeopleRegister people, DemoEncounters encounters, DemoNetworks networks, DemoAnchors anchors, DemoCommitments commitments, DemoInitiatives initiatives, RefusalLog refusals, Services services, PlatformTransactionManager transactions, FormCommands commands) {
+    DemoStock(
+            DemoActs acts,
+            ChargeList charges,
+            Contributions contributions,
+            Organisations organisations,
+            DemoNeeds needs,
+            PeopleRegister people,
+            DemoEncounters encounters,
+            DemoNetworks networks,
+            DemoAnchors anchors,
+            DemoCommitments commitments,
+            DemoInitiatives initiatives,
+            RefusalLog refusals,
+            Services services,
+            PlatformTransactionManager transactions,
+            FormCommands commands) {
         this.acts = acts;
         this.charges = charges;
         this.contributions = contributions;
@@ -95,10 +110,14 @@ class DemoStock {
         ObjectNode data = it.data();
         switch (it.what()) {
             case "contribution" ->
-                commands.submit(RecordContribution.class, initiative, data.put("initiative", initiative.toString()).put("project", "INITIATIVE"));
+                commands.submit(
+                        RecordContribution.class,
+                        initiative,
+                        data.put("initiative", initiative.toString()).put("project", "INITIATIVE"));
             case "receipt" -> commands.submit(RecordReceipt.class, given(initiative, it), dated(it));
             case "spending" -> commands.submit(SpendContribution.class, given(initiative, it), dated(it));
-            case "service" -> commands.submit(RegisterService.class, initiative, data.put("initiative", initiative.toString()));
+            case "service" ->
+                commands.submit(RegisterService.class, initiative, data.put("initiative", initiative.toString()));
             case "delivery" -> commands.submit(DeliverService.class, initiative, delivery(initiative, it));
             case "payment" -> paid(initiative, it);
             case REFUSED -> refused(initiative, it);
@@ -118,7 +137,8 @@ class DemoStock {
     /** Whoever asks is told no, and the refusal is on record as for everybody. */
     private void refused(UUID initiative, StockAct it) {
         try {
-            attempt.executeWithoutResult(status -> commands.submit(DeliverService.class, initiative, delivery(initiative, it)));
+            attempt.executeWithoutResult(
+                    status -> commands.submit(DeliverService.class, initiative, delivery(initiative, it)));
         } catch (ServiceAlreadyGiven refusal) {
             refusals.refused(refusal.type(), "POST", "/api/service-deliveries", refusal.detail(), List.of(), ORIGIN);
             return;
@@ -157,8 +177,10 @@ class DemoStock {
     /** With the receipt, which is uploaded first. */
     private void paid(UUID initiative, StockAct it) {
         UUID charge = owed(initiative, it);
-        commands.submit(RecordPayment.class, charge, (ObjectNode)
-                acts.withEvidence(dated(it), initiative, commands.form(RecordPayment.class, charge).reference()));
+        commands.submit(RecordPayment.class, charge, (ObjectNode) acts.withEvidence(
+                dated(it),
+                initiative,
+                commands.form(RecordPayment.class, charge).reference()));
     }
 
     private static ObjectNode dated(StockAct it) {

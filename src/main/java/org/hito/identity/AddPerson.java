@@ -21,7 +21,12 @@ import org.springframework.http.HttpStatus;
 public class AddPerson implements InputCommand<None, AddPerson.PersonAdded, PersonId> {
 
     /** @param firm for a firm's account, the firm's tax id or name; such an account sees only that firm */
-    public record PersonAdded(@Nullable String username, @Nullable String displayName, @Nullable String email, @Nullable Set<Role> roles, @Nullable String firm) {}
+    public record PersonAdded(
+            @Nullable String username,
+            @Nullable String displayName,
+            @Nullable String email,
+            @Nullable Set<Role> roles,
+            @Nullable String firm) {}
 
     private final PeopleRegister register;
     private final People people;

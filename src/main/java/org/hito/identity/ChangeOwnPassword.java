@@ -23,7 +23,9 @@ import org.springframework.http.HttpStatus;
         customPage = true,
         transactional = false)
 @OpenToFirms
-public class ChangeOwnPassword implements InputCommand<ChangeOwnPassword.Session, ChangeOwnPassword.Change, None>, SubjectLoader<ChangeOwnPassword.Session> {
+public class ChangeOwnPassword
+        implements InputCommand<ChangeOwnPassword.Session, ChangeOwnPassword.Change, None>,
+                SubjectLoader<ChangeOwnPassword.Session> {
 
     private static final String SESSION = "session";
 
@@ -61,7 +63,10 @@ public class ChangeOwnPassword implements InputCommand<ChangeOwnPassword.Session
 
     @Override
     public None execute(Session session, Change input, InputCheck check) {
-        passwords.own(Objects.requireNonNullElse(input.current, ""), Objects.requireNonNullElse(input.password, ""), session.id);
+        passwords.own(
+                Objects.requireNonNullElse(input.current, ""),
+                Objects.requireNonNullElse(input.password, ""),
+                session.id);
         return None.NONE;
     }
 }

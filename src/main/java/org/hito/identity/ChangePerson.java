@@ -19,7 +19,12 @@ import org.jspecify.annotations.Nullable;
 public class ChangePerson implements InputCommand<PersonId, ChangePerson.PersonChanged, None> {
 
     /** Null leaves a value unchanged. An empty email or firm removes it. */
-    public record PersonChanged(@Nullable String displayName, @Nullable String email, @Nullable Set<Role> roles, @Nullable Boolean enabled, @Nullable String firm) {}
+    public record PersonChanged(
+            @Nullable String displayName,
+            @Nullable String email,
+            @Nullable Set<Role> roles,
+            @Nullable Boolean enabled,
+            @Nullable String firm) {}
 
     private final PeopleRegister register;
     private final People people;
@@ -36,7 +41,9 @@ public class ChangePerson implements InputCommand<PersonId, ChangePerson.PersonC
 
     @Override
     public None execute(PersonId person, PersonChanged input, InputCheck check) {
-        register.change(person.value(), new PeopleRegister.Change(input.displayName, input.email, input.roles, input.enabled, input.firm));
+        register.change(
+                person.value(),
+                new PeopleRegister.Change(input.displayName, input.email, input.roles, input.enabled, input.firm));
         return None.NONE;
     }
 }

@@ -39,7 +39,8 @@ public class EndPersonSessions implements ButtonCommand<PersonId, None> {
     @Override
     public None execute(PersonId id) {
         Person person = accounts.findById(id.value()).orElseThrow(() -> new NotFound("problem.person-not-found"));
-        trail.record(PeopleRegister.entry("identity.sessions-ended", person).with("sessions", sessions.endAll(person.username)));
+        trail.record(PeopleRegister.entry("identity.sessions-ended", person)
+                .with("sessions", sessions.endAll(person.username)));
         return None.NONE;
     }
 }

@@ -34,7 +34,19 @@ public class PasswordChange {
     private final Clock clock;
     private final TransactionTemplate transaction;
 
-    PasswordChange(PersonRepository people, JdbcClient jdbc, PasswordEncoder passwords, PersonRules rules, SignInThrottle throttle, OpenSessions sessions, Tokens tokens, Trail trail, CurrentActor currentActor, IdentitySettings settings, Clock clock, TransactionTemplate transaction) {
+    PasswordChange(
+            PersonRepository people,
+            JdbcClient jdbc,
+            PasswordEncoder passwords,
+            PersonRules rules,
+            SignInThrottle throttle,
+            OpenSessions sessions,
+            Tokens tokens,
+            Trail trail,
+            CurrentActor currentActor,
+            IdentitySettings settings,
+            Clock clock,
+            TransactionTemplate transaction) {
         this.people = people;
         this.jdbc = jdbc;
         this.passwords = passwords;

@@ -32,7 +32,8 @@ public interface People {
 
     /** Granted if the current user has the role. */
     default Permission permission(Role role) {
-        return Permission.granted().unless(!current().has(role), () -> new NotAllowed("problem.role-needed." + role.name()));
+        return Permission.granted()
+                .unless(!current().has(role), () -> new NotAllowed("problem.role-needed." + role.name()));
     }
 
     /** The current user, who must have the role. */

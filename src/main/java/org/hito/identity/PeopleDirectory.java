@@ -57,7 +57,14 @@ public class PeopleDirectory {
     private final Past past;
     private final People users;
 
-    PeopleDirectory(JdbcClient jdbc, OpenSessions sessions, Tokens tokens, ObjectProvider<SeatsOfPerson> seats, ObjectProvider<FirmNames> firms, Past past, People users) {
+    PeopleDirectory(
+            JdbcClient jdbc,
+            OpenSessions sessions,
+            Tokens tokens,
+            ObjectProvider<SeatsOfPerson> seats,
+            ObjectProvider<FirmNames> firms,
+            Past past,
+            People users) {
         this.jdbc = jdbc;
         this.sessions = sessions;
         this.tokens = tokens;

@@ -35,7 +35,19 @@ public class PeopleRegister {
     private final FirmOfPerson firms;
     private final ObjectProvider<SeatsOfPerson> seats;
 
-    PeopleRegister(PersonRepository people, JdbcClient jdbc, PersonRules rules, OpenSessions sessions, Tokens tokens, PersonOfRequest request, Trail trail, Clock clock, DemoProfile demo, ApplicationEventPublisher events, FirmOfPerson firms, ObjectProvider<SeatsOfPerson> seats) {
+    PeopleRegister(
+            PersonRepository people,
+            JdbcClient jdbc,
+            PersonRules rules,
+            OpenSessions sessions,
+            Tokens tokens,
+            PersonOfRequest request,
+            Trail trail,
+            Clock clock,
+            DemoProfile demo,
+            ApplicationEventPublisher events,
+            FirmOfPerson firms,
+            ObjectProvider<SeatsOfPerson> seats) {
         this.people = people;
         this.jdbc = jdbc;
         this.rules = rules;

@@ -299,7 +299,10 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
                     Map<String, @Nullable Object> held = new HashMap<>();
                     held.put(ROLE, row.getString("held"));
                     return new Row(
-                            AuditStream.SYSTEM, Map.of(PERSON, row.getString("id"), ROLE, row.getString(ROLE)), held, ALL);
+                            AuditStream.SYSTEM,
+                            Map.of(PERSON, row.getString("id"), ROLE, row.getString(ROLE)),
+                            held,
+                            ALL);
                 })
                 .list();
     }

@@ -18,7 +18,8 @@ import org.springframework.http.HttpStatus;
         operation = "people_revoke",
         status = HttpStatus.NO_CONTENT,
         notice = "identity.token.revoked")
-public class RevokePersonToken implements ButtonCommand<RevokePersonToken.Token, None>, SubjectLoader<RevokePersonToken.Token> {
+public class RevokePersonToken
+        implements ButtonCommand<RevokePersonToken.Token, None>, SubjectLoader<RevokePersonToken.Token> {
 
     public record Token(UUID person, UUID id) {}
 

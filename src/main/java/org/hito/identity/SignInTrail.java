@@ -54,7 +54,8 @@ class SignInTrail {
 
     @SuppressWarnings("NullAway") // Void has no other value
     private Void record(String event, @Nullable UUID person) {
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, event).with("person", person == null ? null : person.toString()));
+        trail.record(
+                TrailEntry.of(AuditStream.SYSTEM, event).with("person", person == null ? null : person.toString()));
         return null;
     }
 }

@@ -33,7 +33,14 @@ public class Tokens {
     private final Trail trail;
     private final CurrentActor currentActor;
 
-    Tokens(JdbcClient jdbc, PeopleQueries people, PersonOfRequest request, IdentitySettings settings, Clock clock, Trail trail, CurrentActor currentActor) {
+    Tokens(
+            JdbcClient jdbc,
+            PeopleQueries people,
+            PersonOfRequest request,
+            IdentitySettings settings,
+            Clock clock,
+            Trail trail,
+            CurrentActor currentActor) {
         this.jdbc = jdbc;
         this.people = people;
         this.request = request;

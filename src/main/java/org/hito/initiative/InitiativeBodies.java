@@ -26,9 +26,7 @@ public class InitiativeBodies implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.withoutTable("initiative-bodies")
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.withoutTable("initiative-bodies").comparedBy(this::comparisons));
     }
 
     /** An entry by which one of them may be another. */

@@ -20,14 +20,13 @@ class InitiativeRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("initiative", "initiative")
-                        .readableBy(READERS)
-                        .events("initiative.described", "initiative.registered", "initiative.registration-corrected")
-                        .ownedBy("id")
-                        .page("/initiatives/{id}")
-                        .linkedBy("initiative", 190, access::visible)
-                        .shownOn(PageContent.initiative("/initiatives/{id}/direction", "initiative"))
-                        .shownOn(PageContent.list("/initiatives", "initiative")));
+        return List.of(RecordType.of("initiative", "initiative")
+                .readableBy(READERS)
+                .events("initiative.described", "initiative.registered", "initiative.registration-corrected")
+                .ownedBy("id")
+                .page("/initiatives/{id}")
+                .linkedBy("initiative", 190, access::visible)
+                .shownOn(PageContent.initiative("/initiatives/{id}/direction", "initiative"))
+                .shownOn(PageContent.list("/initiatives", "initiative")));
     }
 }

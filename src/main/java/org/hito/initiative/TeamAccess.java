@@ -45,7 +45,9 @@ public class TeamAccess {
     }
 
     private Permission permission(UUID initiative, Supplier<InitiativeStatus> status) {
-        return runs(initiative) ? status.get().work() : Permission.granted().unless(true, () -> new NotAllowed(NOT_OF_TEAM));
+        return runs(initiative)
+                ? status.get().work()
+                : Permission.granted().unless(true, () -> new NotAllowed(NOT_OF_TEAM));
     }
 
     /** Whether the current user may record something in this initiative now. */

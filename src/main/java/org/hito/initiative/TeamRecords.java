@@ -35,16 +35,15 @@ class TeamRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("team", "initiative_member")
-                        .readableBy(READERS)
-                        .events(
-                                "initiative.stand-in-named",
-                                "initiative.stand-in-over",
-                                "initiative.succeeded",
-                                "initiative.team-joined",
-                                "initiative.team-left")
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("team", "initiative_member")
+                .readableBy(READERS)
+                .events(
+                        "initiative.stand-in-named",
+                        "initiative.stand-in-over",
+                        "initiative.succeeded",
+                        "initiative.team-joined",
+                        "initiative.team-left")
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
         operation = "choice_choose",
         notice = "notification.choices.saved",
         back = "/me/notifications")
-public class ChooseNotifications implements InputCommand<None, ChooseNotifications.Wanted, None>, ApiView<None, Choices.NotificationChoices> {
+public class ChooseNotifications
+        implements InputCommand<None, ChooseNotifications.Wanted, None>, ApiView<None, Choices.NotificationChoices> {
 
     /**
      * @param language es or en; null leaves it unchanged

@@ -30,7 +30,12 @@ public class MailQueue implements MeterBinder {
     private final NotificationSettings settings;
     private final @Nullable MailDoor door;
 
-    MailQueue(JdbcClient jdbc, MailTable mails, People people, NotificationSettings settings, ObjectProvider<MailDoor> door) {
+    MailQueue(
+            JdbcClient jdbc,
+            MailTable mails,
+            People people,
+            NotificationSettings settings,
+            ObjectProvider<MailDoor> door) {
         this.jdbc = jdbc;
         this.mails = mails;
         this.people = people;

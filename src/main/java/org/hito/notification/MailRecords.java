@@ -11,14 +11,13 @@ class MailRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("mail", "notification_mail")
-                        .events(
-                                "notification.all-retried",
-                                "notification.retried",
-                                "notification.test-failed",
-                                "notification.test-sent")
-                        .address("/mail-queue/{id}")
-                        .titledBy("subject"));
+        return List.of(RecordType.of("mail", "notification_mail")
+                .events(
+                        "notification.all-retried",
+                        "notification.retried",
+                        "notification.test-failed",
+                        "notification.test-sent")
+                .address("/mail-queue/{id}")
+                .titledBy("subject"));
     }
 }

@@ -50,7 +50,10 @@ class MailRounds {
     }
 
     /** Logs a failure itself, because the exception may contain addresses. */
-    @Scheduled(initialDelayString = "${hito.mail.every:5s}", fixedDelayString = "${hito.mail.every:5s}", scheduler = Scheduling.FREQUENT)
+    @Scheduled(
+            initialDelayString = "${hito.mail.every:5s}",
+            fixedDelayString = "${hito.mail.every:5s}",
+            scheduler = Scheduling.FREQUENT)
     void roundIfEnabled() {
         if (!somewhere || !settings.scheduled()) {
             return;

@@ -46,7 +46,8 @@ public class RetryAllMails implements ButtonCommand<None, RetryAllMails.Retried>
     @Override
     public Retried execute(None none) {
         int count = mails.retry(null, clock.instant()) + outbox.retry(clock.instant());
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, "notification.all-retried").with("count", count));
+        trail.record(
+                TrailEntry.of(AuditStream.SYSTEM, "notification.all-retried").with("count", count));
         return new Retried(count);
     }
 }

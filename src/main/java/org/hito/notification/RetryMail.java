@@ -61,8 +61,7 @@ public class RetryMail implements ButtonCommand<UUID, MailQueue.QueuedMail>, Sub
             throw StateMoved.slip("problem.mail-sent");
         }
         mails.retry(id, clock.instant());
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, "notification.retried")
-                .with("mail", id.toString()));
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, "notification.retried").with("mail", id.toString()));
         return queue.line(mails.find(id).orElse(mail));
     }
 }

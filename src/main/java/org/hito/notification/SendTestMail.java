@@ -103,8 +103,8 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
         }
         TestMailResult result = send(administrator, address);
         // The audit log is permanent, so it does not record the address.
-        transaction.executeWithoutResult(status -> trail.record(
-                TrailEntry.of(AuditStream.SYSTEM, result.sent ? "notification.test-sent" : "notification.test-failed")));
+        transaction.executeWithoutResult(status -> trail.record(TrailEntry.of(
+                AuditStream.SYSTEM, result.sent ? "notification.test-sent" : "notification.test-failed")));
         return result;
     }
 

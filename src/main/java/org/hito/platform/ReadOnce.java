@@ -101,7 +101,8 @@ public final class ReadOnce {
     /** The page that is looked at, or null where something is done. */
     static @Nullable RequestAttributes page() {
         return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes request
-                        && (request.getRequest().getMethod().equals("GET") || request.getRequest().getAttribute(READING) != null)
+                        && (request.getRequest().getMethod().equals("GET")
+                                || request.getRequest().getAttribute(READING) != null)
                 ? request
                 : null;
     }

@@ -30,7 +30,8 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 @HitoTest
 class CommandRoutesTest {
 
-    private static final Set<NotACommand.Reason> BROWSER_ONLY = Set.of(NotACommand.Reason.SIGN_IN, NotACommand.Reason.FORM_SUPPORT);
+    private static final Set<NotACommand.Reason> BROWSER_ONLY =
+            Set.of(NotACommand.Reason.SIGN_IN, NotACommand.Reason.FORM_SUPPORT);
 
     @Autowired
     @Qualifier("requestMappingHandlerMapping")
@@ -76,7 +77,10 @@ class CommandRoutesTest {
         List<String> equivalents = new ArrayList<>();
         routes.forEach((route, handler) -> {
             NotACommand exemption = exemption(handler);
-            if (route.startsWith("POST ") && !route.startsWith("POST /api/") && exemption != null && !BROWSER_ONLY.contains(exemption.value())) {
+            if (route.startsWith("POST ")
+                    && !route.startsWith("POST /api/")
+                    && exemption != null
+                    && !BROWSER_ONLY.contains(exemption.value())) {
                 equivalents.add(exemption.api().isEmpty() ? route.replace("POST ", "POST /api") : exemption.api());
             }
         });
@@ -86,7 +90,10 @@ class CommandRoutesTest {
 
     @Test
     void operationIdsAreUnique() {
-        assertThat(commands.all()).isNotEmpty().extracting(CommandDefinition::operationId).doesNotHaveDuplicates();
+        assertThat(commands.all())
+                .isNotEmpty()
+                .extracting(CommandDefinition::operationId)
+                .doesNotHaveDuplicates();
     }
 
     @ParameterizedTest
@@ -94,9 +101,13 @@ class CommandRoutesTest {
     void theTextsOfEveryCommandExist(String language) {
         Locale locale = Locale.forLanguageTag(language);
 
-        assertThat(commands.all().stream().flatMap(CommandRoutesTest::messageKeys).filter(it -> !it.isEmpty()))
+        assertThat(commands.all().stream()
+                        .flatMap(CommandRoutesTest::messageKeys)
+                        .filter(it -> !it.isEmpty()))
                 .isNotEmpty()
-                .allSatisfy(key -> assertThat(messages.getMessage(key, null, null, locale)).as(key).isNotNull());
+                .allSatisfy(key -> assertThat(messages.getMessage(key, null, null, locale))
+                        .as(key)
+                        .isNotNull());
     }
 
     @Test
@@ -104,7 +115,9 @@ class CommandRoutesTest {
         assertThat(commands.all())
                 .filteredOn(it -> it.command() instanceof FormCommand)
                 .isNotEmpty()
-                .allSatisfy(it -> assertThat(forms.latest(it.route().name()).schema().id()).isEqualTo(it.route().name()));
+                .allSatisfy(it -> assertThat(
+                                forms.latest(it.route().name()).schema().id())
+                        .isEqualTo(it.route().name()));
     }
 
     private static Stream<String> messageKeys(CommandDefinition<?, ?> command) {
@@ -112,12 +125,19 @@ class CommandRoutesTest {
         String notice = command.route().notice();
         return form == null || command.page() == null || command.route().customPage()
                 ? Stream.of(notice)
-                : Stream.of(notice, form.title(), form.lead(), form.backLabel(), form.button().isEmpty() ? form.title() + ".do" : form.button());
+                : Stream.of(
+                        notice,
+                        form.title(),
+                        form.lead(),
+                        form.backLabel(),
+                        form.button().isEmpty() ? form.title() + ".do" : form.button());
     }
 
     private static NotACommand exemption(HandlerMethod handler) {
         NotACommand onMethod = handler.getMethodAnnotation(NotACommand.class);
-        return onMethod != null ? onMethod : AnnotatedElementUtils.findMergedAnnotation(handler.getBeanType(), NotACommand.class);
+        return onMethod != null
+                ? onMethod
+                : AnnotatedElementUtils.findMergedAnnotation(handler.getBeanType(), NotACommand.class);
     }
 
     private Map<String, HandlerMethod> routes() {

@@ -275,14 +275,13 @@ class NamedActsTest {
         acts.put("object-to-consent", () -> List.of(post(path + "/consent/objection")));
         assertThat(acts.keySet())
                 .as("every act on a round is tried")
-                .containsExactlyInAnyOrderElementsOf(
-                        Stream.concat(
-                                        Stream.of("claim", "rule"),
-                                        commands.all().stream()
-                                                .filter(it -> it.subjectType() == RoundContext.class)
-                                                .map(it -> it.route().may())
-                                                .filter(it -> !it.isEmpty()))
-                                .toList());
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(
+                                Stream.of("claim", "rule"),
+                                commands.all().stream()
+                                        .filter(it -> it.subjectType() == RoundContext.class)
+                                        .map(it -> it.route().may())
+                                        .filter(it -> !it.isEmpty()))
+                        .toList());
         return new Matter(path, acts);
     }
 

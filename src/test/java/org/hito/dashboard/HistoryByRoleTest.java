@@ -272,8 +272,8 @@ class HistoryByRoleTest {
         assertThat(JsonPath.<List<String>>read(found, "$.items[*].event"))
                 .contains("council.recusal-claimed", "council.recusal-upheld");
 
-        List<HistoryEntry> recorded = PageOf.all(after ->
-                        entries.page(HistoryQuery.all(AuditStream.initiative(asked.initiative())), after, PageLimit.MAX))
+        List<HistoryEntry> recorded = PageOf.all(after -> entries.page(
+                        HistoryQuery.all(AuditStream.initiative(asked.initiative())), after, PageLimit.MAX))
                 .filter(it -> it.event().startsWith("council.recusal-"))
                 .toList();
         assertThat(told.told(recorded)).hasSize(2).allMatch(it -> it.sentence().contains(name));

@@ -42,7 +42,8 @@ class ReadRulesTest {
 
     @Test
     void everyEventHasARule() throws IOException {
-        List<String> declared = types.all(Aspect.Event.class).stream().map(Aspect.Event::name).toList();
+        List<String> declared =
+                types.all(Aspect.Event.class).stream().map(Aspect.Event::name).toList();
 
         assertThat(found("src/main/resources/i18n", "(?m)^trail\\.([a-z]+\\.[a-z-]+) *="))
                 .hasSizeGreaterThan(300)
@@ -61,7 +62,9 @@ class ReadRulesTest {
 
     @Test
     void everyProcessHasARule() throws IOException {
-        List<String> declared = types.all(Aspect.Process.class).stream().map(Aspect.Process::key).toList();
+        List<String> declared = types.all(Aspect.Process.class).stream()
+                .map(Aspect.Process::key)
+                .toList();
 
         assertThat(found("bpmn", "<bpmn:process id=\"([^\"]+)\""))
                 .isNotEmpty()
@@ -86,8 +89,7 @@ class ReadRulesTest {
         assertThat(shows(Sight.AUDIT, entry)).isTrue();
         assertThat(shows(Sight.TEAM, entry)).isEqualTo(team);
         assertThat(shows(Sight.BODY, entry)).isEqualTo(council);
-        assertThat(history.outsideTheTeam(entry).toString().contains(SECRET))
-                .isEqualTo(council);
+        assertThat(history.outsideTheTeam(entry).toString().contains(SECRET)).isEqualTo(council);
         assertThat(glance(Sight.BODY).cut(entry))
                 .usingRecursiveComparison()
                 .ignoringFields("data")

@@ -310,8 +310,7 @@ class ToldDemonstrationIT {
         return values.stream()
                 .flatMap(it -> Stream.concat(
                         Stream.of(it),
-                        Stream.concat(
-                                inside(it.inside()), it.rows().stream().flatMap(row -> inside(row)))));
+                        Stream.concat(inside(it.inside()), it.rows().stream().flatMap(row -> inside(row)))));
     }
 
     private boolean isRaw(String value, Set<String> constants) {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.admin.retention.ErasePerson;
-import org.hito.admin.retention.PersonErasure;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
@@ -105,7 +104,11 @@ class PersonRecordsTest {
     void nothing_differs_once_somebody_was_erased() {
         List<UUID> people = List.of(added("Rosa"), added("Luz Elena " + mark), added("Luz Elena " + mark + " Gómez"));
         change(people.get(0), new Change(null, null, Set.of(Role.AUDITOR), null, null));
-        people.subList(0, 2).forEach(it -> community.run(admin, () -> runner.run(ErasePerson.class, Target.of(it), new ErasePerson.Reason(Ground.REQUEST.name()))));
+        people.subList(0, 2)
+                .forEach(it -> community.run(
+                        admin,
+                        () -> runner.run(
+                                ErasePerson.class, Target.of(it), new ErasePerson.Reason(Ground.REQUEST.name()))));
         assertThat(people).isNotEmpty().allSatisfy(it -> assertThat(differences(it))
                 .isEmpty());
         assertThat(roles(people.get(0))).isEmpty();
@@ -130,7 +133,9 @@ class PersonRecordsTest {
                 .query(String.class)
                 .single();
         change(person, new Change(null, null, null, null, firm));
-        community.run(admin, () -> runner.run(ErasePerson.class, Target.of(person), new ErasePerson.Reason(Ground.REQUEST.name())));
+        community.run(
+                admin,
+                () -> runner.run(ErasePerson.class, Target.of(person), new ErasePerson.Reason(Ground.REQUEST.name())));
         assertThat(differences(person)).isEmpty();
         assertThat(jdbc.sql(
                                 "SELECT event FROM audit_entry JOIN audit_value v USING (stream, seq) WHERE position(? IN v.data) > 0")

@@ -92,8 +92,8 @@ class AuditPayloadsIT {
                         FROM audit_entry e JOIN audit_value v USING (stream, seq)
                         WHERE e.xmin::text::bigint <= (SELECT max(xmin::text::bigint) FROM demo_part)
                         """)
-                .query((row, n) ->
-                        new Entry(row.getString(1), row.getString(2), row.getString(3), json.readTree(row.getString(4))))
+                .query((row, n) -> new Entry(
+                        row.getString(1), row.getString(2), row.getString(3), json.readTree(row.getString(4))))
                 .list();
     }
 

@@ -1,7 +1,5 @@
 package org.hito.journey;
 
-import org.hito.audit.record.RecordTypes;
-import org.hito.platform.web.AsOfPaths;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
@@ -13,7 +11,9 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.hito.audit.record.RecordTypes;
 import org.hito.command.Commands;
+import org.hito.platform.web.AsOfPaths;
 import org.hito.testing.As;
 import org.hito.testing.WholeDemonstration;
 import org.hito.workflow.task.FormCommand;
@@ -77,20 +77,31 @@ class NoCommandsInThePastIT {
         var visitor = as.visitor(person);
         Set<String> offered = new TreeSet<>();
         int pages = 0;
-        for (String path : new ReadablePaths(mappings, types, jdbc, new ApiClient(port, as), RECORDS_OF_A_KIND, Map.of()).all()) {
+        for (String path :
+                new ReadablePaths(mappings, types, jdbc, new ApiClient(port, as), RECORDS_OF_A_KIND, Map.of()).all()) {
             if (path.startsWith("/api/") || path.contains(".") || path.contains("/history/") || !asOf.isAsOf(path)) {
                 continue;
             }
-            var response = mvc.perform(get(path).queryParam("at", at).with(visitor)).andReturn().getResponse();
+            var response = mvc.perform(get(path).queryParam("at", at).with(visitor))
+                    .andReturn()
+                    .getResponse();
             assertThat(response.getStatus()).as(path).isLessThan(500);
             if (response.getStatus() == 200) {
                 pages++;
                 String page = response.getContentAsString();
                 Stream.concat(
-                                POST_FORM.matcher(page).results().map(MatchResult::group).filter(it -> !it.contains("/sign-out")),
-                                LINK.matcher(page).results().map(it -> it.group(1))
-                                        .filter(link -> forms.stream().anyMatch(it -> it.matches(PathContainer.parsePath(link)))))
-                        .forEach(it -> offered.add((path + " offers " + it).replaceAll("[0-9a-f]{8}-[0-9a-f-]{27}", "{id}")));
+                                POST_FORM
+                                        .matcher(page)
+                                        .results()
+                                        .map(MatchResult::group)
+                                        .filter(it -> !it.contains("/sign-out")),
+                                LINK.matcher(page)
+                                        .results()
+                                        .map(it -> it.group(1))
+                                        .filter(link -> forms.stream()
+                                                .anyMatch(it -> it.matches(PathContainer.parsePath(link)))))
+                        .forEach(it ->
+                                offered.add((path + " offers " + it).replaceAll("[0-9a-f]{8}-[0-9a-f-]{27}", "{id}")));
             }
         }
 

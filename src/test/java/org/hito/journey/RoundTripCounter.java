@@ -1,6 +1,5 @@
 package org.hito.journey;
 
-import org.assertj.core.api.SoftAssertions;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.request;
 
@@ -11,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import org.assertj.core.api.SoftAssertions;
 import org.hito.testing.As;
 import org.hito.testing.Statements;
 import org.springframework.http.HttpMethod;

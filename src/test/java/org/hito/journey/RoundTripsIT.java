@@ -1,8 +1,5 @@
 package org.hito.journey;
 
-import org.hito.organisation.register.ActorRegister;
-import org.hito.organisation.register.KnownFirm;
-import org.hito.council.rule.Vote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
@@ -15,9 +12,12 @@ import java.util.SortedMap;
 import java.util.UUID;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.journey.RoundTripCounter.User;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.KnownFirm;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -112,7 +112,8 @@ class RoundTripsIT {
             counter.read(director, "/inbox", "/api/tasks", "/cockpit", "/calendar", "/lately", "/search?q=telares");
             counter.read(director, "/actors/" + firms.get(0), initiative + "/dossier", initiative + "/results");
             counter.read(director, "/tasks/" + first(director, "/api/tasks"));
-            counter.read(auditor, initiative, initiative + "/funding", initiative + "/history", initiative + "/history/1");
+            counter.read(
+                    auditor, initiative, initiative + "/funding", initiative + "/history", initiative + "/history/1");
         }
 
         command(director, initiative + "/hold", Map.of("grounds", "Faltan recursos", "until", "2029-04-10"));
@@ -125,7 +126,19 @@ class RoundTripsIT {
                 director,
                 initiative + "/markets",
                 initiative + "/markets/new",
-                Map.of("firm", firm, "market", "EC", "stage", "REGULAR", "reachedOn", TODAY, "evidence", "Factura", "helped", "NOTHING"));
+                Map.of(
+                        "firm",
+                        firm,
+                        "market",
+                        "EC",
+                        "stage",
+                        "REGULAR",
+                        "reachedOn",
+                        TODAY,
+                        "evidence",
+                        "Factura",
+                        "helped",
+                        "NOTHING"));
         create(
                 director,
                 initiative + "/needs",
@@ -141,7 +154,17 @@ class RoundTripsIT {
                 director,
                 initiative + "/networks",
                 initiative + "/networks/new",
-                Map.of("name", "Red de compras", "purpose", "Comprar hilo", "foundedOn", TODAY, "firms", firms.subList(0, 2), "rules", "Un voto cada una"));
+                Map.of(
+                        "name",
+                        "Red de compras",
+                        "purpose",
+                        "Comprar hilo",
+                        "foundedOn",
+                        TODAY,
+                        "firms",
+                        firms.subList(0, 2),
+                        "rules",
+                        "Un voto cada una"));
         String network = "/networks/" + first(director, "/api" + initiative + "/networks");
         read(director, network);
         formPage(director, network + "/join");
@@ -165,7 +188,20 @@ class RoundTripsIT {
 
     private String contribution(User director, UUID initiative) throws Exception {
         Map<String, Object> data = new HashMap<>(Map.of(
-                "project", "INITIATIVE", "source", "COOPERATION", "form", "CASH", "amount", 1000, "currency", "COP", "due", "2029-12-14", "purpose", "Estudios"));
+                "project",
+                "INITIATIVE",
+                "source",
+                "COOPERATION",
+                "form",
+                "CASH",
+                "amount",
+                1000,
+                "currency",
+                "COP",
+                "due",
+                "2029-12-14",
+                "purpose",
+                "Estudios"));
         data.put("initiative", initiative.toString());
         data.put("contributor", "Fundación " + UUID.randomUUID());
         create(director, "/contributions", "/initiatives/" + initiative + "/funding/new", data);
@@ -180,7 +216,8 @@ class RoundTripsIT {
         read(member, round);
         command(member, round + "/questions", Map.of("text", "¿Cuántas empresas participan?"));
         if (channel == Channel.API) {
-            counter.sendJson(member, HttpMethod.PUT, "/api" + round + "/ballot", Map.of("data", Map.of("vote", "APPROVE")));
+            counter.sendJson(
+                    member, HttpMethod.PUT, "/api" + round + "/ballot", Map.of("data", Map.of("vote", "APPROVE")));
         } else {
             counter.submitPage(member, round + "/ballot", Map.of("vote", "APPROVE"));
         }

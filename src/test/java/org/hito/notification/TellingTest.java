@@ -265,7 +265,12 @@ class TellingTest {
         });
         UUID held = convened(council, "2027-04-14T15:00:00Z");
         UUID off = convened(council, "2027-04-21T15:00:00Z");
-        scene.run(council.members().get(0), () -> runner.run(CancelSession.class, Target.of(off), new SentWords(null, "Semana Santa", null, null, null, null)));
+        scene.run(
+                council.members().get(0),
+                () -> runner.run(
+                        CancelSession.class,
+                        Target.of(off),
+                        new SentWords(null, "Semana Santa", null, null, null, null)));
         rounds.round();
         clock.moveTo(Instant.parse("2027-02-11T12:01:00Z"));
         rounds.slow();

@@ -42,7 +42,14 @@ public class Community {
     private final Clock clock;
     private final CouncilCommands councils;
 
-    Community(JdbcClient jdbc, CurrentActor currentActor, TransactionTemplate transaction, ActorRegister register, Trail trail, Clock clock, CouncilCommands councils) {
+    Community(
+            JdbcClient jdbc,
+            CurrentActor currentActor,
+            TransactionTemplate transaction,
+            ActorRegister register,
+            Trail trail,
+            Clock clock,
+            CouncilCommands councils) {
         this.jdbc = jdbc;
         this.currentActor = currentActor;
         this.transaction = transaction;

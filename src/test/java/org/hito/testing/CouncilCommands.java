@@ -51,7 +51,13 @@ public class CouncilCommands {
     private final JdbcClient jdbc;
     private final ConditionList conditions;
 
-    CouncilCommands(Commands commands, Bodies bodies, RoundList rounds, CurrentActor currentActor, JdbcClient jdbc, ConditionList conditions) {
+    CouncilCommands(
+            Commands commands,
+            Bodies bodies,
+            RoundList rounds,
+            CurrentActor currentActor,
+            JdbcClient jdbc,
+            ConditionList conditions) {
         this.commands = commands;
         this.bodies = bodies;
         this.rounds = rounds;

@@ -1,7 +1,7 @@
 package org.hito.testing;
 
-import java.util.Arrays;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
@@ -67,9 +67,7 @@ public class Statements {
         private static String values(QueryInfo query) {
             return query.getParametersList().stream()
                     .flatMap(List::stream)
-                    .map(it -> it.getArgs()[1] instanceof Object[] many
-                            ? Arrays.toString(many)
-                            : "" + it.getArgs()[1])
+                    .map(it -> it.getArgs()[1] instanceof Object[] many ? Arrays.toString(many) : "" + it.getArgs()[1])
                     .collect(Collectors.joining(", "));
         }
 

@@ -1,7 +1,5 @@
 package org.hito.admin.retention;
 
-import org.hito.identity.erasure.Ground;
-import org.hito.identity.erasure.Erasure;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
@@ -13,6 +11,8 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.SeatsOfPerson;
+import org.hito.identity.erasure.Erasure;
+import org.hito.identity.erasure.Ground;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +64,9 @@ public class ErasePerson implements InputCommand<PersonView, ErasePerson.Reason,
     public Permission precondition(PersonView person) {
         return Permission.granted()
                 .unless(people.current().id().equals(person.id()), () -> new StateMoved("problem.erasure-of-oneself"))
-                .unless(seats.stream().anyMatch(it -> !it.seatsOf(person.id()).isEmpty()), () -> new StateMoved("problem.erasure-in-office"));
+                .unless(
+                        seats.stream().anyMatch(it -> !it.seatsOf(person.id()).isEmpty()),
+                        () -> new StateMoved("problem.erasure-in-office"));
     }
 
     @Override

@@ -4,12 +4,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.identity.Role;
-import org.hito.identity.SeatsOfPerson;
 import org.hito.identity.erasure.Erasure;
-import org.hito.identity.erasure.Ground;
 import org.hito.identity.erasure.StandingErasures;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.springframework.stereotype.Component;
 

@@ -1,6 +1,5 @@
 package org.hito.admin.retention;
 
-import org.hito.identity.erasure.CaseHolds;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
@@ -9,6 +8,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.identity.People;
 import org.hito.identity.Role;
+import org.hito.identity.erasure.CaseHolds;
 import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;

@@ -101,10 +101,11 @@ class WriteTakeout {
             });
             percent.accept(100 * (before + ++written[0]) / steps);
         });
-        rows.query("SELECT name, content FROM community_logo_view ORDER BY name", (RowCallbackHandler) row -> within(() -> {
-            begin(zip, "logos/" + row.getString("name"));
-            zip.write(row.getBytes("content"));
-        }));
+        rows.query("SELECT name, content FROM community_logo_view ORDER BY name", (RowCallbackHandler)
+                row -> within(() -> {
+                    begin(zip, "logos/" + row.getString("name"));
+                    zip.write(row.getBytes("content"));
+                }));
     }
 
     /** The same rows twice: for programs and for spreadsheets. */

@@ -97,7 +97,8 @@ public enum Clue {
     private static final String BECAME =
             "'business.commitment-kept', 'business.commitment-partly-kept', 'business.commitment-not-kept'";
 
-    private static final String MOVED = "FROM contribution_movement_view it WHERE it.kind = 'SPENT' AND it.contribution";
+    private static final String MOVED =
+            "FROM contribution_movement_view it WHERE it.kind = 'SPENT' AND it.contribution";
     private static final String SPENT = "FROM project_spending_view it WHERE it.contribution IS NULL AND it.project";
 
     final String condition;

@@ -25,9 +25,7 @@ class HiddenClues implements RecordDeclaration, ListsBesideTrail {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.withoutTable("red-flags")
-                        .checkedBy(this::others));
+        return List.of(RecordType.withoutTable("red-flags").checkedBy(this::others));
     }
 
     public List<Difference> others(@Nullable String page) {

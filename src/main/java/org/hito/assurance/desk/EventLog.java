@@ -127,8 +127,7 @@ public class EventLog {
         return inOrder.of(new EntriesInOrder.Range(
                         asked.initiative == null
                                 ? null
-                                : AuditStream.initiative(asked.initiative)
-                                        .name(),
+                                : AuditStream.initiative(asked.initiative).name(),
                         asked.from == null ? null : calendar.startOf(asked.from),
                         asked.to == null ? null : calendar.startOf(asked.to.plusDays(1))))
                 .map(readable);

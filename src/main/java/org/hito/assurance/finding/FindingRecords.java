@@ -41,22 +41,21 @@ class FindingRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("finding", "finding")
-                        .parts("finding_step", "finding_handover")
-                        .events(
-                                "finding.answered",
-                                "finding.closed",
-                                "finding.handed-on",
-                                "finding.returned",
-                                "finding.review-taken",
-                                "finding.written")
-                        .processes(AUDITORS, "audit-finding")
-                        .page("/findings/{id}")
-                        .titledBy("title")
-                        .linkedBy("finding", 10, it -> people.require(Role.AUDITOR))
-                        .shownOn(this::summary)
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("finding", "finding")
+                .parts("finding_step", "finding_handover")
+                .events(
+                        "finding.answered",
+                        "finding.closed",
+                        "finding.handed-on",
+                        "finding.returned",
+                        "finding.review-taken",
+                        "finding.written")
+                .processes(AUDITORS, "audit-finding")
+                .page("/findings/{id}")
+                .titledBy("title")
+                .linkedBy("finding", 10, it -> people.require(Role.AUDITOR))
+                .shownOn(this::summary)
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

@@ -54,7 +54,17 @@ public class HandOnFinding implements InputCommand<Finding, HandOnFinding.NewOwn
     private final CommunityCalendar calendar;
     private final Clock clock;
 
-    HandOnFinding(Findings findings, FindingTable table, FindingTrail trail, InboxTasks tasks, Notices notices, ApplicationEventPublisher events, People people, CurrentActor currentActor, CommunityCalendar calendar, Clock clock) {
+    HandOnFinding(
+            Findings findings,
+            FindingTable table,
+            FindingTrail trail,
+            InboxTasks tasks,
+            Notices notices,
+            ApplicationEventPublisher events,
+            People people,
+            CurrentActor currentActor,
+            CommunityCalendar calendar,
+            Clock clock) {
         this.findings = findings;
         this.table = table;
         this.trail = trail;
@@ -104,7 +114,9 @@ public class HandOnFinding implements InputCommand<Finding, HandOnFinding.NewOwn
 
     @Override
     public Finding execute(Finding finding, NewOwner input, InputCheck check) {
-        Optional<PersonView> next = others(finding).stream().filter(it -> it.id().toString().equals(input.owner)).findFirst();
+        Optional<PersonView> next = others(finding).stream()
+                .filter(it -> it.id().toString().equals(input.owner))
+                .findFirst();
         if (next.isEmpty()) {
             check.add(FieldError.of(OWNER, input.owner == null || input.owner.isEmpty() ? "required" : "option"));
         }

@@ -62,7 +62,16 @@ public class WriteFinding implements FormCommand<None, Finding> {
     private final JsonMapper json;
     private final Clock clock;
 
-    WriteFinding(FindingTable table, FindingTrail trail, History history, Processes processes, People people, CurrentActor currentActor, CommunityCalendar calendar, JsonMapper json, Clock clock) {
+    WriteFinding(
+            FindingTable table,
+            FindingTrail trail,
+            History history,
+            Processes processes,
+            People people,
+            CurrentActor currentActor,
+            CommunityCalendar calendar,
+            JsonMapper json,
+            Clock clock) {
         this.table = table;
         this.trail = trail;
         this.history = history;
@@ -94,7 +103,9 @@ public class WriteFinding implements FormCommand<None, Finding> {
     @Override
     public TaskForms.Handed preselect(TaskForms.Handed form, None none, Target target) {
         String entry = target.parameter("entry");
-        return entry == null || entry.isBlank() ? form : form.about(entry, form.initial().deepCopy().put("entry", entry));
+        return entry == null || entry.isBlank()
+                ? form
+                : form.about(entry, form.initial().deepCopy().put("entry", entry));
     }
 
     @Override

@@ -76,11 +76,10 @@ public class ProcessRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.withoutTable("process")
-                        .checkedBy(this::others)
-                        .rechecks(this::comparesAgain)
-                        .shownOn(this::summary));
+        return List.of(RecordType.withoutTable("process")
+                .checkedBy(this::others)
+                .rechecks(this::comparesAgain)
+                .shownOn(this::summary));
     }
 
     /** The page that shows the times of all steps of an initiative. */

@@ -78,7 +78,8 @@ class ScopeOfDecision {
         Set<String> its = files.of(item, asked);
         Optional<FrozenDossier> submitted = dossiers.ofItem(item.id());
 
-        SortedMap<AuditStream, Predicate<HistoryEntry>> streams = new TreeMap<>(Comparator.comparing(AuditStream::name));
+        SortedMap<AuditStream, Predicate<HistoryEntry>> streams =
+                new TreeMap<>(Comparator.comparing(AuditStream::name));
         Predicate<HistoryEntry> about =
                 it -> has(it, "round", ids) || has(it, "item", Set.of(item.id().toString()));
         UUID initiative = item.initiative();
@@ -91,8 +92,8 @@ class ScopeOfDecision {
                     AuditStream.initiative(initiative),
                     about.and(history.whole(initiative)).or(it -> it.seq() == score));
         }
-        told.forEach(
-                it -> streams.merge(AuditStream.body(it.body()), entry -> has(entry, "minutes", toldIds), Predicate::or));
+        told.forEach(it ->
+                streams.merge(AuditStream.body(it.body()), entry -> has(entry, "minutes", toldIds), Predicate::or));
         return new Scope(
                 item.title(),
                 "hito-" + id,

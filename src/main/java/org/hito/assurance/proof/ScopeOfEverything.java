@@ -63,7 +63,8 @@ class ScopeOfEverything {
     @Transactional(readOnly = true)
     Scope all() {
         String name = name();
-        SortedMap<AuditStream, Predicate<HistoryEntry>> streams = new TreeMap<>(Comparator.comparing(AuditStream::name));
+        SortedMap<AuditStream, Predicate<HistoryEntry>> streams =
+                new TreeMap<>(Comparator.comparing(AuditStream::name));
         PageOf.all(after -> history.streams(after, PageLimit.MAX))
                 .forEach(it -> streams.put(new AuditStream(it.stream()), entry -> entry.data() != null));
         return new Scope(

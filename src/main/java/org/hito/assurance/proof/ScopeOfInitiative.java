@@ -69,7 +69,8 @@ class ScopeOfInitiative {
         Set<String> toldIds = told.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
 
         AuditStream stream = AuditStream.initiative(id);
-        SortedMap<AuditStream, Predicate<HistoryEntry>> streams = new TreeMap<>(Comparator.comparing(AuditStream::name));
+        SortedMap<AuditStream, Predicate<HistoryEntry>> streams =
+                new TreeMap<>(Comparator.comparing(AuditStream::name));
         streams.put(stream, history.whole(id));
         told.forEach(it -> streams.put(
                 AuditStream.body(it.body()),

@@ -11,18 +11,17 @@ class AuditLogRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.withoutTable("audit-log")
-                        .events(
-                                "access.refused",
-                                "audit.copy-joined",
-                                "audit.exported",
-                                "audit.read",
-                                "audit.restored-elsewhere",
-                                "audit.restored",
-                                "audit.steps-recorded",
-                                "audit.stopped-suddenly",
-                                "audit.verified")
-                        .events(READERS, "audit.value-erased"));
+        return List.of(RecordType.withoutTable("audit-log")
+                .events(
+                        "access.refused",
+                        "audit.copy-joined",
+                        "audit.exported",
+                        "audit.read",
+                        "audit.restored-elsewhere",
+                        "audit.restored",
+                        "audit.steps-recorded",
+                        "audit.stopped-suddenly",
+                        "audit.verified")
+                .events(READERS, "audit.value-erased"));
     }
 }

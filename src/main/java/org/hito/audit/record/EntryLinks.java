@@ -44,7 +44,8 @@ public class EntryLinks {
                     .id()
                     .apply(entry)
                     .filter(it -> opens(target, it))
-                    .ifPresent(it -> links.add(new Link(target.page.collection(), new PagePath(target.page.path()).of(it))));
+                    .ifPresent(it ->
+                            links.add(new Link(target.page.collection(), new PagePath(target.page.path()).of(it))));
         }
         others.obtain().forEach(it -> links.addAll(it.links().apply(entry)));
         return links;

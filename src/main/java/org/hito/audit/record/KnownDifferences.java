@@ -46,8 +46,7 @@ public class KnownDifferences {
 
     /** Those of today and of earlier days. */
     public List<Difference> all() {
-        return Stream.concat(records.last().stream(), earlier.last().stream())
-                .toList();
+        return Stream.concat(records.last().stream(), earlier.last().stream()).toList();
     }
 
     /** Those of the day that is being read. The process history of an earlier day is computed from today's rows. */

@@ -20,8 +20,8 @@ public class RecordLookup {
     private final JdbcClient jdbc;
 
     RecordLookup(RecordTypes types, JdbcClient jdbc) {
-        this.titles = SingletonSupplier.of(() ->
-                types.all(Title.class).stream().map(Title::query).collect(Collectors.joining("\nUNION ALL ")));
+        this.titles = SingletonSupplier.of(
+                () -> types.all(Title.class).stream().map(Title::query).collect(Collectors.joining("\nUNION ALL ")));
         this.jdbc = jdbc;
     }
 
@@ -41,6 +41,7 @@ public class RecordLookup {
     /** Empty if the record does not exist or belongs to no initiative. */
     public Optional<UUID> initiative(RecordType<?> type, UUID id) {
         return type.first(Owner.class)
-                .flatMap(it -> jdbc.sql(it.query()).param("id", id).query(UUID.class).optional());
+                .flatMap(it ->
+                        jdbc.sql(it.query()).param("id", id).query(UUID.class).optional());
     }
 }

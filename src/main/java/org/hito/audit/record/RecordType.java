@@ -95,7 +95,8 @@ public final class RecordType<T> {
 
     /** @param initiative the column with the owning initiative, or an SQL expression on the row {@code it} */
     public RecordType<T> ownedBy(String initiative) {
-        return with(new Owner("SELECT %s FROM %s it WHERE it.id = CAST(:id AS uuid) LIMIT 1".formatted(initiative, table())));
+        return with(new Owner(
+                "SELECT %s FROM %s it WHERE it.id = CAST(:id AS uuid) LIMIT 1".formatted(initiative, table())));
     }
 
     /** The rule for the record and for its audit events. Without one, only auditors may read them. */
@@ -124,7 +125,8 @@ public final class RecordType<T> {
 
     private OrganisationColumn organisationColumn(String column, boolean followsMerge) {
         int dot = column.indexOf('.');
-        return new OrganisationColumn(dot < 0 ? table() : column.substring(0, dot), column.substring(dot + 1), followsMerge);
+        return new OrganisationColumn(
+                dot < 0 ? table() : column.substring(0, dot), column.substring(dot + 1), followsMerge);
     }
 
     /**
@@ -248,7 +250,9 @@ public final class RecordType<T> {
     /** An audited {@code text[]} column with ids of documents, which the record's readers may download. Declare the page first. */
     public RecordType<T> auditedFiles(String field, String column, Function<T, List<String>> value) {
         String query = "SELECT %s AS id, initiative, %s AS files FROM %s".formatted(pageColumn(), column, table());
-        return with(fields.array(field, column, value)).files(PageFiles.of(shownAt(), query)).evidence(query);
+        return with(fields.array(field, column, value))
+                .files(PageFiles.of(shownAt(), query))
+                .evidence(query);
     }
 
     /** The column with the person who made the latest change. It is compared with the actor of the audit entry. */
@@ -329,7 +333,8 @@ public final class RecordType<T> {
     String shownAt() {
         return ownPage()
                 .or(() -> first(InitiativeSection.class).map(InitiativeSection::path))
-                .orElseThrow(() -> new IllegalStateException("Record type " + name + " needs page(...) or listedOn(...)"));
+                .orElseThrow(
+                        () -> new IllegalStateException("Record type " + name + " needs page(...) or listedOn(...)"));
     }
 
     /** The column with the id in the path of {@link #shownAt}. */

@@ -129,7 +129,8 @@ public class RecordTypes implements RecordPages, SmartInitializingSingleton {
         }
 
         private void keep(RecordType<?> type, Retention retention) {
-            List<String> tables = type.all(Table.class).stream().map(Table::name).toList();
+            List<String> tables =
+                    type.all(Table.class).stream().map(Table::name).toList();
             List<String> own =
                     Stream.concat(tables.stream(), type.eventNames().stream()).toList();
             for (String name : retention.names().isEmpty() ? own : retention.names()) {

@@ -102,6 +102,9 @@ class RecordsOnPages {
         SingletonSupplier<Set<String>> shown = SingletonSupplier.of(() -> new HashSet<>(
                 jdbc.sql(content.query).param("id", id).query(String.class).list()));
         return new Summary(
-                Set.of(), content.kinds, it -> it.path() != null && shown.obtain().contains(it.path()), false);
+                Set.of(),
+                content.kinds,
+                it -> it.path() != null && shown.obtain().contains(it.path()),
+                false);
     }
 }

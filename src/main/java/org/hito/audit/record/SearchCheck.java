@@ -16,7 +16,6 @@ import org.hito.audit.Trail;
 import org.hito.audit.TrailAlarm;
 import org.hito.audit.TrailEntry;
 import org.hito.audit.TrailVerifier.Flaw;
-import org.hito.audit.WholeLooks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -83,10 +82,9 @@ public class SearchCheck implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.withoutTable("audit-search")
-                        .events("audit.search-mended")
-                        .checkedBy(this::others));
+        return List.of(RecordType.withoutTable("audit-search")
+                .events("audit.search-mended")
+                .checkedBy(this::others));
     }
 
     /**

@@ -11,7 +11,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.record.Summary;
 import org.springframework.stereotype.Component;
 
 /** Which differences belong on a page that sums something up. */

@@ -44,10 +44,9 @@ class TellEarlierFacts implements RecordDeclaration, SmartLifecycle {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.withoutTable("earlier-days")
-                        .events("audit.earlier-facts-told")
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.withoutTable("earlier-days")
+                .events("audit.earlier-facts-told")
+                .comparedBy(this::comparisons));
     }
 
     /** Before pages are served. */
@@ -101,7 +100,10 @@ class TellEarlierFacts implements RecordDeclaration, SmartLifecycle {
                         List.of(SINCE),
                         Match.LAST,
                         () -> List.of(new Row(
-                                AuditStream.SYSTEM, Map.of(), Collections.singletonMap(SINCE, since()), "/audit/system"))));
+                                AuditStream.SYSTEM,
+                                Map.of(),
+                                Collections.singletonMap(SINCE, since()),
+                                "/audit/system"))));
     }
 
     @Override

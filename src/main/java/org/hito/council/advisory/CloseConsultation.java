@@ -33,7 +33,8 @@ import org.springframework.transaction.annotation.Transactional;
         optionalBody = true,
         may = "close",
         notice = "council.opinion.close.done")
-public class CloseConsultation implements InputCommand<OpinionContext, SentGrounds, None>, SubjectLoader<OpinionContext> {
+public class CloseConsultation
+        implements InputCommand<OpinionContext, SentGrounds, None>, SubjectLoader<OpinionContext> {
 
     static final String PROCESS = "advisory-opinion";
 
@@ -45,7 +46,14 @@ public class CloseConsultation implements InputCommand<OpinionContext, SentGroun
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    CloseConsultation(OpinionTable table, OpinionTrail trail, Consultations consultations, InitiativeAccess access, Processes processes, CurrentActor currentActor, Clock clock) {
+    CloseConsultation(
+            OpinionTable table,
+            OpinionTrail trail,
+            Consultations consultations,
+            InitiativeAccess access,
+            Processes processes,
+            CurrentActor currentActor,
+            Clock clock) {
         this.table = table;
         this.trail = trail;
         this.consultations = consultations;

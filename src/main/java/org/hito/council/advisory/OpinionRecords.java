@@ -46,25 +46,26 @@ class OpinionRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("opinion-request", "council_opinion_request")
-                        .parts("council_opinion")
-                        .readableBy(READERS)
-                        .events(
-                                "council.consultation-closed-without",
-                                "council.consultation-closed",
-                                "council.consultation-deadline-moved",
-                                "council.opinion-given",
-                                "council.opinions-asked")
-                        .processes(READERS, "advisory-opinion")
-                        .retainedAs(DECISIONS)
-                        .ownedBy("initiative")
-                        .page("/opinions/{id}")
-                        .titledBy("title")
-                        .linkedBy("request", 40, consultations::visible)
-                        .shownOn(PageContent.compared("/opinions/{id}", "SELECT 'initiative:' || initiative, id::text FROM council_opinion_request WHERE id = :id"))
-                        .shownOn(PageContent.initiative("/initiatives/{id}", "opinion"))
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("opinion-request", "council_opinion_request")
+                .parts("council_opinion")
+                .readableBy(READERS)
+                .events(
+                        "council.consultation-closed-without",
+                        "council.consultation-closed",
+                        "council.consultation-deadline-moved",
+                        "council.opinion-given",
+                        "council.opinions-asked")
+                .processes(READERS, "advisory-opinion")
+                .retainedAs(DECISIONS)
+                .ownedBy("initiative")
+                .page("/opinions/{id}")
+                .titledBy("title")
+                .linkedBy("request", 40, consultations::visible)
+                .shownOn(PageContent.compared(
+                        "/opinions/{id}",
+                        "SELECT 'initiative:' || initiative, id::text FROM council_opinion_request WHERE id = :id"))
+                .shownOn(PageContent.initiative("/initiatives/{id}", "opinion"))
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

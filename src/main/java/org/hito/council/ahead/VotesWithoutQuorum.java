@@ -38,7 +38,15 @@ class VotesWithoutQuorum implements AwaitedActs {
     private final CurrentActor actor;
     private final Commands commands;
 
-    VotesWithoutQuorum(JdbcClient jdbc, Bodies bodies, RoundList rounds, VotesLeft left, RoundStandings standings, ItemTitles titles, CurrentActor actor, Commands commands) {
+    VotesWithoutQuorum(
+            JdbcClient jdbc,
+            Bodies bodies,
+            RoundList rounds,
+            VotesLeft left,
+            RoundStandings standings,
+            ItemTitles titles,
+            CurrentActor actor,
+            Commands commands) {
         this.jdbc = jdbc;
         this.bodies = bodies;
         this.rounds = rounds;

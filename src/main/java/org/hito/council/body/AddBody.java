@@ -45,7 +45,15 @@ public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    AddBody(Administration administration, BodyTable table, RuleVersions versions, BodyOfInitiative ofInitiative, CommunityCalendar calendar, BodyTrail trail, CurrentActor currentActor, Clock clock) {
+    AddBody(
+            Administration administration,
+            BodyTable table,
+            RuleVersions versions,
+            BodyOfInitiative ofInitiative,
+            CommunityCalendar calendar,
+            BodyTrail trail,
+            CurrentActor currentActor,
+            Clock clock) {
         this.administration = administration;
         this.table = table;
         this.versions = versions;
@@ -58,7 +66,10 @@ public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
 
     /** @param initiative the one that it belongs to, needed for an advisory council; without it, a body of the community */
     public record NewBody(
-            @Nullable BodyKind kind, @Nullable String name, @Nullable CouncilRule settings, @Nullable UUID initiative) {}
+            @Nullable BodyKind kind,
+            @Nullable String name,
+            @Nullable CouncilRule settings,
+            @Nullable UUID initiative) {}
 
     @Override
     public Permission permission(None subject) {
@@ -82,12 +93,14 @@ public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
         BodyKind kind = converter.convertIfNecessary(target.parameter("kind"), BodyKind.class);
         String name = target.parameter("name");
         String pack = target.parameter("pack");
-        Optional<CouncilRule> rule =
-                pack == null ? Optional.of(CouncilRule.SIMPLE) : RulePack.find(pack).map(RulePack::rule);
+        Optional<CouncilRule> rule = pack == null
+                ? Optional.of(CouncilRule.SIMPLE)
+                : RulePack.find(pack).map(RulePack::rule);
         if (kind == null || name == null || rule.isEmpty()) {
             throw new ResponseStatusException(HttpStatus.BAD_REQUEST);
         }
-        return new NewBody(kind, name, rule.get(), converter.convertIfNecessary(target.parameter("initiative"), UUID.class));
+        return new NewBody(
+                kind, name, rule.get(), converter.convertIfNecessary(target.parameter("initiative"), UUID.class));
     }
 
     @Override

@@ -31,7 +31,12 @@ public class AddSeat implements InputCommand<Body, AddSeat.NewSeat, Body> {
     private final BodyTrail trail;
     private final CommunityCalendar calendar;
 
-    AddSeat(Administration administration, BodyTable table, AdviserFirms firms, BodyTrail trail, CommunityCalendar calendar) {
+    AddSeat(
+            Administration administration,
+            BodyTable table,
+            AdviserFirms firms,
+            BodyTrail trail,
+            CommunityCalendar calendar) {
         this.administration = administration;
         this.table = table;
         this.firms = firms;

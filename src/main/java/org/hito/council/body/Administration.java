@@ -18,7 +18,9 @@ class Administration {
 
     Permission permission() {
         return Permission.granted()
-                .unless(!people.current().has(Role.ADMINISTRATOR), () -> new NotAllowed("problem.not-the-administrator"));
+                .unless(
+                        !people.current().has(Role.ADMINISTRATOR),
+                        () -> new NotAllowed("problem.not-the-administrator"));
     }
 
     /** For changes that the seat's holder may make too. */

@@ -89,8 +89,9 @@ public class AdviserFirms {
             return List.of();
         }
         KnownFirms known = firms.known(initiative);
-        Set<UUID> seated =
-                seats.stream().flatMap(seat -> seat.firmAmong(known).stream()).collect(Collectors.toCollection(HashSet::new));
+        Set<UUID> seated = seats.stream()
+                .flatMap(seat -> seat.firmAmong(known).stream())
+                .collect(Collectors.toCollection(HashSet::new));
         return firms.names(initiative).stream()
                 .filter(name -> known.named(name).filter(seated::add).isPresent())
                 .toList();

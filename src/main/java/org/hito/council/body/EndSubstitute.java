@@ -34,7 +34,8 @@ public class EndSubstitute implements ButtonCommand<SeatContext, Body> {
 
     @Override
     public Permission precondition(SeatContext context) {
-        return Permission.granted().unless(context.seat().substitute() == null, () -> new StateMoved("problem.no-substitute"));
+        return Permission.granted()
+                .unless(context.seat().substitute() == null, () -> new StateMoved("problem.no-substitute"));
     }
 
     @Override

@@ -44,7 +44,10 @@ public class GiveSeat implements InputCommand<SeatContext, GiveSeat.Holder, Body
      * @param since first day of the tenure, today if left out
      * @param post what the holder is in the firm, needed in an advisory council
      */
-    public record Holder(@Nullable String person, @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate since, @Nullable FirmPost post) {}
+    public record Holder(
+            @Nullable String person,
+            @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate since,
+            @Nullable FirmPost post) {}
 
     @Override
     public Permission permission(SeatContext context) {

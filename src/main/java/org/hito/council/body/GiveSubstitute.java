@@ -29,7 +29,8 @@ public class GiveSubstitute implements InputCommand<SeatContext, GiveSubstitute.
     private final EndSubstitute previous;
     private final Administration administration;
 
-    GiveSubstitute(Seating seating, BodyTable table, BodyTrail trail, EndSubstitute previous, Administration administration) {
+    GiveSubstitute(
+            Seating seating, BodyTable table, BodyTrail trail, EndSubstitute previous, Administration administration) {
         this.seating = seating;
         this.table = table;
         this.trail = trail;
@@ -38,7 +39,10 @@ public class GiveSubstitute implements InputCommand<SeatContext, GiveSubstitute.
     }
 
     /** @param until last day, open if left out */
-    public record Substitute(@Nullable String person, @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate since, @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate until) {}
+    public record Substitute(
+            @Nullable String person,
+            @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate since,
+            @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate until) {}
 
     @Override
     public Permission permission(SeatContext context) {

@@ -48,28 +48,27 @@ class SeatRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("body", "council_body")
-                        .parts("council_chair", "council_rule", "council_seat", "council_substitute", "council_tenure")
-                        .readableBy(READERS)
-                        .events(
-                                "council.body-added",
-                                "council.body-named",
-                                "council.chair-elected",
-                                "council.rule-changed",
-                                "council.seat-added",
-                                "council.seat-given",
-                                "council.seat-taken",
-                                "council.substitute-given",
-                                "council.substitute-taken")
-                        .retainedAs(DECISIONS)
-                        .page("/bodies/{id}")
-                        .linkedBy("body", 180, bodies::get)
-                        .shownOn(PageContent.list("/bodies", "body", "seat"))
-                        .shownOn(PageContent.list("/people", "seat"))
-                        .shownOn(PageContent.known("/bodies/{id}/members", "SELECT '/bodies/' || :id", "seat"))
-                        .shownOn(this::seatsOfPerson)
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("body", "council_body")
+                .parts("council_chair", "council_rule", "council_seat", "council_substitute", "council_tenure")
+                .readableBy(READERS)
+                .events(
+                        "council.body-added",
+                        "council.body-named",
+                        "council.chair-elected",
+                        "council.rule-changed",
+                        "council.seat-added",
+                        "council.seat-given",
+                        "council.seat-taken",
+                        "council.substitute-given",
+                        "council.substitute-taken")
+                .retainedAs(DECISIONS)
+                .page("/bodies/{id}")
+                .linkedBy("body", 180, bodies::get)
+                .shownOn(PageContent.list("/bodies", "body", "seat"))
+                .shownOn(PageContent.list("/people", "seat"))
+                .shownOn(PageContent.known("/bodies/{id}/members", "SELECT '/bodies/' || :id", "seat"))
+                .shownOn(this::seatsOfPerson)
+                .comparedBy(this::comparisons));
     }
 
     /** The seats that the table or the audit log gives to the person. */
@@ -78,12 +77,16 @@ class SeatRecords implements RecordDeclaration {
                 .thing(page)
                 .map(UUID::toString)
                 .map(person -> new Summary(
-                        streamsOfBodies(), Set.of(SEAT), it -> person.equals(it.trail()) || person.equals(it.table()), true));
+                        streamsOfBodies(),
+                        Set.of(SEAT),
+                        it -> person.equals(it.trail()) || person.equals(it.table()),
+                        true));
     }
 
     /** Includes the stream of a body that was deleted from its table. */
     private Set<AuditStream> streamsOfBodies() {
-        return jdbc.sql("SELECT 'body:' || id FROM council_body UNION SELECT name FROM audit_stream WHERE starts_with(name, 'body:')")
+        return jdbc.sql(
+                        "SELECT 'body:' || id FROM council_body UNION SELECT name FROM audit_stream WHERE starts_with(name, 'body:')")
                 .query((row, n) -> new AuditStream(row.getString(1)))
                 .set();
     }

@@ -47,6 +47,8 @@ class VacantSeats implements SeatsToFill {
 
     @Override
     public void vacate(UUID person) {
-        bodies.seatsOf(person).forEach(it -> commands.run(VacateSeat.class, Target.of(it.body()).with("seat", it.seat())));
+        bodies.seatsOf(person)
+                .forEach(it ->
+                        commands.run(VacateSeat.class, Target.of(it.body()).with("seat", it.seat())));
     }
 }

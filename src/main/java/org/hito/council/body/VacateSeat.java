@@ -34,7 +34,8 @@ public class VacateSeat implements ButtonCommand<SeatContext, Body> {
 
     @Override
     public Permission precondition(SeatContext context) {
-        return Permission.granted().unless(context.seat().holder() == null, () -> StateMoved.slip("problem.seat-vacant"));
+        return Permission.granted()
+                .unless(context.seat().holder() == null, () -> StateMoved.slip("problem.seat-vacant"));
     }
 
     @Override

@@ -47,7 +47,15 @@ public class AskBody implements InputCommand<ConditionContext, SentAct, None> {
     private final Moments moments;
     private final MessageSource texts;
 
-    AskBody(ConditionMotions motions, ConditionTrail trail, OpenItem openItem, AgendaItems items, RoundList rounds, ConditionDates dates, Moments moments, MessageSource texts) {
+    AskBody(
+            ConditionMotions motions,
+            ConditionTrail trail,
+            OpenItem openItem,
+            AgendaItems items,
+            RoundList rounds,
+            ConditionDates dates,
+            Moments moments,
+            MessageSource texts) {
         this.motions = motions;
         this.trail = trail;
         this.openItem = openItem;

@@ -104,56 +104,70 @@ class ConditionRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("condition", "council_condition")
-                        .parts("council_condition_motion")
-                        .readableBy(UNLESS_RECUSED)
-                        .events(
-                                "council.condition-dropped",
-                                "council.condition-extended-by-body",
-                                "council.condition-extended",
-                                "council.condition-handed-on",
-                                "council.condition-lapsed",
-                                "council.condition-met-late",
-                                "council.condition-met",
-                                "council.condition-moved",
-                                "council.condition-overtaken",
-                                "council.condition-reminded",
-                                "council.condition-sent-back",
-                                "council.condition-set",
-                                "council.condition-shown",
-                                "council.condition-time-asked",
-                                "council.condition-waived-by-body",
-                                "council.condition-waived",
-                                "council.condition-waiver-asked")
-                        .processes(TEAM, "condition-follow-up")
-                        .retainedAs(DECISIONS)
-                        .ownedBy("(SELECT initiative FROM council_item WHERE id = it.item)")
-                        .page("/conditions/{id}")
-                        .titledBy("text")
-                        .linkedBy("condition", 20, conditions::visible)
-                        .files(PageFiles.of("/conditions/{id}", """
+        return List.of(RecordType.of("condition", "council_condition")
+                .parts("council_condition_motion")
+                .readableBy(UNLESS_RECUSED)
+                .events(
+                        "council.condition-dropped",
+                        "council.condition-extended-by-body",
+                        "council.condition-extended",
+                        "council.condition-handed-on",
+                        "council.condition-lapsed",
+                        "council.condition-met-late",
+                        "council.condition-met",
+                        "council.condition-moved",
+                        "council.condition-overtaken",
+                        "council.condition-reminded",
+                        "council.condition-sent-back",
+                        "council.condition-set",
+                        "council.condition-shown",
+                        "council.condition-time-asked",
+                        "council.condition-waived-by-body",
+                        "council.condition-waived",
+                        "council.condition-waiver-asked")
+                .processes(TEAM, "condition-follow-up")
+                .retainedAs(DECISIONS)
+                .ownedBy("(SELECT initiative FROM council_item WHERE id = it.item)")
+                .page("/conditions/{id}")
+                .titledBy("text")
+                .linkedBy("condition", 20, conditions::visible)
+                .files(
+                        PageFiles.of(
+                                "/conditions/{id}",
+                                """
                                 SELECT c.id, i.initiative, c.evidence AS files FROM council_condition c JOIN council_item i ON i.id = c.item
                                 """))
-                        .files(PageFiles.onPage("/tasks/{task}", """
+                .files(
+                        PageFiles.onPage(
+                                "/tasks/{task}",
+                                """
                                 SELECT c.evidence FROM inbox_task t JOIN council_condition c ON c.id::text = t.business_key WHERE t.id = :task
                                 """))
-                        .shownOn(PageContent.initiative("/initiatives/{id}", "condition"))
-                        .shownOn(PageContent.initiative("/initiatives/{id}/council", "condition"))
-                        .shownOn(PageContent.list("/conditions", "condition"))
-                        .shownOn(PageContent.list("/decisions", "condition"))
-                        .shownOn(PageContent.compared("/rounds/{id}", """
+                .shownOn(PageContent.initiative("/initiatives/{id}", "condition"))
+                .shownOn(PageContent.initiative("/initiatives/{id}/council", "condition"))
+                .shownOn(PageContent.list("/conditions", "condition"))
+                .shownOn(PageContent.list("/decisions", "condition"))
+                .shownOn(PageContent.compared(
+                        "/rounds/{id}",
+                        """
                                 SELECT coalesce('initiative:' || i.initiative, 'body:' || i.body), '/conditions/' || c.id
                                 FROM council_round r JOIN council_item i ON i.id = r.item JOIN council_condition c ON c.round = r.id WHERE r.id = :id
-                                """, "condition"))
-                        .shownOn(PageContent.compared("/projects/{id}", """
+                                """,
+                        "condition"))
+                .shownOn(PageContent.compared(
+                        "/projects/{id}",
+                        """
                                 SELECT 'initiative:' || i.initiative, '/conditions/' || c.id
                                 FROM council_item i JOIN council_condition c ON c.item = i.id WHERE i.project = :id
-                                """, "condition"))
-                        .shownOn(PageContent.known("/bodies/{id}", """
+                                """,
+                        "condition"))
+                .shownOn(PageContent.known(
+                        "/bodies/{id}",
+                        """
                                 SELECT '/conditions/' || c.id FROM council_condition c JOIN council_item i ON i.id = c.item WHERE i.body = :id
-                                """, "condition"))
-                        .comparedBy(this::comparisons));
+                                """,
+                        "condition"))
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

@@ -48,7 +48,9 @@ public record Standing(
     /** The owner and the chair may ask the body about a condition. */
     Permission asParty(FollowedCondition condition) {
         return Permission.granted()
-                .unless(!chairs(condition) && !owns(condition), () -> new NotAllowed("problem.not-asking-for-condition"))
+                .unless(
+                        !chairs(condition) && !owns(condition),
+                        () -> new NotAllowed("problem.not-asking-for-condition"))
                 .unless(isRecused(condition), () -> new NotAllowed("problem.recused"));
     }
 

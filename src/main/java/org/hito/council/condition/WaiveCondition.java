@@ -31,7 +31,13 @@ public class WaiveCondition implements InputCommand<ConditionContext, SentGround
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    WaiveCondition(ConditionTable table, ConditionToken token, ConditionTrail trail, Lateness lateness, CurrentActor currentActor, Clock clock) {
+    WaiveCondition(
+            ConditionTable table,
+            ConditionToken token,
+            ConditionTrail trail,
+            Lateness lateness,
+            CurrentActor currentActor,
+            Clock clock) {
         this.table = table;
         this.token = token;
         this.trail = trail;

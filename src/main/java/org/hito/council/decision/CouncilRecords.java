@@ -211,7 +211,10 @@ class CouncilRecords implements RecordDeclaration {
                         .page("/decisions/{id}")
                         .listedOn("/initiatives/{id}/council")
                         .linkedBy(this::roundOf, 30, access::visible)
-                        .shownOn(PageContent.compared("/rounds/{id}", """
+                        .shownOn(
+                                PageContent.compared(
+                                        "/rounds/{id}",
+                                        """
                                 SELECT coalesce('initiative:' || i.initiative, 'body:' || i.body), i.id::text
                                 FROM council_round r JOIN council_item i ON i.id = r.item WHERE r.id = :id
                                 """))

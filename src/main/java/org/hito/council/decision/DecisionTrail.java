@@ -47,7 +47,8 @@ class DecisionTrail {
 
     private static TrailEntry of(Decision decision, String event) {
         Decision.About about = decision.initiative();
-        return TrailEntry.of(about == null ? AuditStream.body(decision.body()) : AuditStream.initiative(about.id()), event);
+        return TrailEntry.of(
+                about == null ? AuditStream.body(decision.body()) : AuditStream.initiative(about.id()), event);
     }
 
     private static @Nullable String text(@Nullable LocalDate day) {

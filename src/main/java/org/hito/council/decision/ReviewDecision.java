@@ -36,7 +36,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
         optionalBody = true,
         may = "review",
         notice = "council.review.planned")
-public class ReviewDecision implements InputCommand<DecisionContext, SentReview, ReviewDecision.Reviewed>, SubjectLoader<DecisionContext> {
+public class ReviewDecision
+        implements InputCommand<DecisionContext, SentReview, ReviewDecision.Reviewed>, SubjectLoader<DecisionContext> {
 
     private final DecisionRegister register;
     private final Bodies bodies;
@@ -48,7 +49,16 @@ public class ReviewDecision implements InputCommand<DecisionContext, SentReview,
     private final JdbcClient jdbc;
     private final Clock clock;
 
-    ReviewDecision(DecisionRegister register, Bodies bodies, Team team, DueReviews reviews, CommunityCalendar calendar, DecisionTrail trail, CurrentActor currentActor, JdbcClient jdbc, Clock clock) {
+    ReviewDecision(
+            DecisionRegister register,
+            Bodies bodies,
+            Team team,
+            DueReviews reviews,
+            CommunityCalendar calendar,
+            DecisionTrail trail,
+            CurrentActor currentActor,
+            JdbcClient jdbc,
+            Clock clock) {
         this.register = register;
         this.bodies = bodies;
         this.team = team;
@@ -110,7 +120,9 @@ public class ReviewDecision implements InputCommand<DecisionContext, SentReview,
         Decision decision = context.decision();
         return Permission.granted()
                 .unless(decision.papersClosed(), () -> new NotAllowed("problem.recused"))
-                .unless(!context.reviewer().answersFor(decision), () -> new NotAllowed("problem.neither-chair-nor-secretary"));
+                .unless(
+                        !context.reviewer().answersFor(decision),
+                        () -> new NotAllowed("problem.neither-chair-nor-secretary"));
     }
 
     @Override

@@ -15,4 +15,5 @@ import org.jspecify.annotations.Nullable;
 public record SentReview(
         @Nullable String grounds,
         @Schema(format = "date") @Nullable String date,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {}

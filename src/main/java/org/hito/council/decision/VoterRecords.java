@@ -36,9 +36,7 @@ class VoterRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.withoutTable("voter")
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.withoutTable("voter").comparedBy(this::comparisons));
     }
 
     /** Whoever was called otherwise later had the name that the first change after the vote took away. */

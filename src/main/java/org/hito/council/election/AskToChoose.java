@@ -44,7 +44,10 @@ import org.springframework.http.HttpStatus;
         operation = "election_ask",
         status = HttpStatus.CREATED,
         notice = "council.choice.waits")
-public class AskToChoose implements FormCommand<Body, AskToChoose.Asked>, SubjectLoader<Body>, ApiView<AskToChoose.Asked, AskToChoose.AskedView> {
+public class AskToChoose
+        implements FormCommand<Body, AskToChoose.Asked>,
+                SubjectLoader<Body>,
+                ApiView<AskToChoose.Asked, AskToChoose.AskedView> {
 
     private final Bodies bodies;
     private final SessionAccess access;
@@ -55,7 +58,15 @@ public class AskToChoose implements FormCommand<Body, AskToChoose.Asked>, Subjec
     private final RoundList rounds;
     private final RoundAccess roundAccess;
 
-    AskToChoose(Bodies bodies, SessionAccess access, OpenItem openItem, PutToVote putToVote, CurrentActor currentActor, ChoiceForms forms, RoundList rounds, RoundAccess roundAccess) {
+    AskToChoose(
+            Bodies bodies,
+            SessionAccess access,
+            OpenItem openItem,
+            PutToVote putToVote,
+            CurrentActor currentActor,
+            ChoiceForms forms,
+            RoundList rounds,
+            RoundAccess roundAccess) {
         this.bodies = bodies;
         this.access = access;
         this.openItem = openItem;

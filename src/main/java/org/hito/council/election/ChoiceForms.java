@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.body.Seat;
-import org.hito.council.election.AskToChoose;
 import org.hito.council.election.AskToChooseForm.About;
 import org.hito.council.election.AskToChooseForm.BallotKind;
 import org.hito.council.election.AskToChooseForm.Way;
@@ -119,8 +118,7 @@ class ChoiceForms {
         List<FieldError> errors = new ArrayList<>();
         answers.text("about")
                 .map(About::valueOf)
-                .ifPresent(
-                        it -> errors.addAll(it == About.CHAIR ? chairErrors(answers) : optionErrors(answers)));
+                .ifPresent(it -> errors.addAll(it == About.CHAIR ? chairErrors(answers) : optionErrors(answers)));
         if (answers.text("ballot").filter(BallotKind.SECRET.name()::equals).isPresent()
                 && answers.text("tie").filter(Tie.CHAIR.name()::equals).isPresent()) {
             errors.add(FieldError.byRule("tie", "secret"));

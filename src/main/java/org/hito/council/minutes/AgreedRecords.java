@@ -31,14 +31,13 @@ class AgreedRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("agreed-task", "council_agreed_task")
-                        .readableBy(READERS)
-                        .events("council.task-agreed", "council.task-dropped", "council.task-reported")
-                        .processes(READERS, "agreed-task")
-                        .retainedAs(DECISIONS)
-                        .shownOn(PageContent.list("/minutes", "agreed-task"))
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("agreed-task", "council_agreed_task")
+                .readableBy(READERS)
+                .events("council.task-agreed", "council.task-dropped", "council.task-reported")
+                .processes(READERS, "agreed-task")
+                .retainedAs(DECISIONS)
+                .shownOn(PageContent.list("/minutes", "agreed-task"))
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

@@ -42,7 +42,15 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
     private final Clock clock;
     private final DraftDesk desk;
 
-    ApproveMinutes(MinutesTable table, ApprovalAtSession session, Bodies bodies, MinutesTrail trail, ApplicationEventPublisher events, CurrentActor currentActor, Clock clock, DraftDesk desk) {
+    ApproveMinutes(
+            MinutesTable table,
+            ApprovalAtSession session,
+            Bodies bodies,
+            MinutesTrail trail,
+            ApplicationEventPublisher events,
+            CurrentActor currentActor,
+            Clock clock,
+            DraftDesk desk) {
         this.table = table;
         this.session = session;
         this.bodies = bodies;

@@ -46,9 +46,11 @@ public class CommentOnDraft implements InputCommand<MinutesContext, SentComment,
     @Override
     public Permission precondition(MinutesContext context) {
         Minutes minutes = context.minutes();
-        Permission open = context.statusIs(MinutesStatus.DRAFT).unless(!desk.open(minutes), () -> new StateMoved("problem.minutes-not-in-comments"));
+        Permission open = context.statusIs(MinutesStatus.DRAFT)
+                .unless(!desk.open(minutes), () -> new StateMoved("problem.minutes-not-in-comments"));
         return open.unless(
-                open.isGranted() && !readers.of(minutes).contains(context.standing().person()),
+                open.isGranted()
+                        && !readers.of(minutes).contains(context.standing().person()),
                 () -> new NotAllowed("problem.minutes-not-commented-by"));
     }
 

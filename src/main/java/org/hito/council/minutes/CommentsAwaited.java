@@ -18,7 +18,12 @@ class CommentsAwaited implements AwaitedActs {
     private final MinutesContext.Loader contexts;
     private final Commands commands;
 
-    CommentsAwaited(CommentTable table, MinutesList list, CurrentActor currentActor, MinutesContext.Loader contexts, Commands commands) {
+    CommentsAwaited(
+            CommentTable table,
+            MinutesList list,
+            CurrentActor currentActor,
+            MinutesContext.Loader contexts,
+            Commands commands) {
         this.table = table;
         this.list = list;
         this.currentActor = currentActor;
@@ -30,8 +35,7 @@ class CommentsAwaited implements AwaitedActs {
     public List<AwaitedAct> mine() {
         return table.unanswered(currentActor.person()).stream()
                 .flatMap(it -> list.find(it.minutes()).stream()
-                        .filter(minutes ->
-                                commands.permits(WordPoint.class, contexts.of(minutes)))
+                        .filter(minutes -> commands.permits(WordPoint.class, contexts.of(minutes)))
                         .map(minutes -> line(minutes, it.comments())))
                 .toList();
     }

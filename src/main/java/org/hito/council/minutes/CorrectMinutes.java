@@ -48,7 +48,14 @@ public class CorrectMinutes implements InputCommand<MinutesContext, SentCorrecti
     private final ApplicationEventPublisher events;
     private final Clock clock;
 
-    CorrectMinutes(MinutesTable table, CanonicalText canonical, MinutesTrail trail, MessageSource texts, CommunityCalendar calendar, ApplicationEventPublisher events, Clock clock) {
+    CorrectMinutes(
+            MinutesTable table,
+            CanonicalText canonical,
+            MinutesTrail trail,
+            MessageSource texts,
+            CommunityCalendar calendar,
+            ApplicationEventPublisher events,
+            Clock clock) {
         this.table = table;
         this.canonical = canonical;
         this.trail = trail;
@@ -60,12 +67,18 @@ public class CorrectMinutes implements InputCommand<MinutesContext, SentCorrecti
 
     @Override
     public Permission permission(MinutesContext context) {
-        return Permission.granted().unless(!context.standing().is(SignsAs.SECRETARY), () -> new NotAllowed("problem.minutes-only.SECRETARY"));
+        return Permission.granted()
+                .unless(
+                        !context.standing().is(SignsAs.SECRETARY),
+                        () -> new NotAllowed("problem.minutes-only.SECRETARY"));
     }
 
     @Override
     public Permission precondition(MinutesContext context) {
-        return Permission.granted().unless(context.minutes().status() != MinutesStatus.SIGNED, () -> new StateMoved("problem.minutes-not-signed"));
+        return Permission.granted()
+                .unless(
+                        context.minutes().status() != MinutesStatus.SIGNED,
+                        () -> new StateMoved("problem.minutes-not-signed"));
     }
 
     @Override

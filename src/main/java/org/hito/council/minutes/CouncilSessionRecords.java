@@ -58,58 +58,62 @@ class CouncilSessionRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("session", "council_session")
-                        .parts(
-                                "council_session_apology",
-                                "council_session_guest",
-                                "council_session_hand",
-                                "council_session_point",
-                                "council_session_remark",
-                                "council_session_seat",
-                                "council_agenda_paper",
-                                "council_agenda_proposal",
-                                "council_named_agenda",
-                                "council_usual_agenda")
-                        .readableBy(READERS)
-                        .events(
-                                "council.agenda-arranged",
-                                "council.apologies-sent",
-                                "council.apologies-taken-back",
-                                "council.guest-invited",
-                                "council.guest-removed",
-                                "council.hand-objected",
-                                "council.item-proposed",
-                                "council.named-agenda-kept",
-                                "council.named-agenda-removed",
-                                "council.paper-added",
-                                "council.paper-removed",
-                                "council.point-added",
-                                "council.point-ended",
-                                "council.point-heard",
-                                "council.point-left-out",
-                                "council.point-opened",
-                                "council.point-taken-up",
-                                "council.point-without-quorum",
-                                "council.proposal-withdrawn",
-                                "council.session-cancelled",
-                                "council.session-closed",
-                                "council.session-convened",
-                                "council.session-joined",
-                                "council.session-left",
-                                "council.session-moved",
-                                "council.session-opened",
-                                "council.session-remarked",
-                                "council.session-represented",
-                                "council.usual-agenda-kept")
-                        .processes(READERS, "council-session")
-                        .retainedAs(DECISIONS)
-                        .page("/sessions/{id}")
-                        .titledByNameOf("council_body", "body")
-                        .linkedBy("session", 60, access::visible)
-                        .shownOn(PageContent.known("/bodies/{id}", "SELECT '/sessions/' || id FROM council_session WHERE body = :id", "session"))
-                        .shownOn(PageContent.known("/sessions/{id}", "SELECT '/rounds/' || round FROM council_session_point WHERE session = :id AND round IS NOT NULL", "ballot", "resolution"))
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("session", "council_session")
+                .parts(
+                        "council_session_apology",
+                        "council_session_guest",
+                        "council_session_hand",
+                        "council_session_point",
+                        "council_session_remark",
+                        "council_session_seat",
+                        "council_agenda_paper",
+                        "council_agenda_proposal",
+                        "council_named_agenda",
+                        "council_usual_agenda")
+                .readableBy(READERS)
+                .events(
+                        "council.agenda-arranged",
+                        "council.apologies-sent",
+                        "council.apologies-taken-back",
+                        "council.guest-invited",
+                        "council.guest-removed",
+                        "council.hand-objected",
+                        "council.item-proposed",
+                        "council.named-agenda-kept",
+                        "council.named-agenda-removed",
+                        "council.paper-added",
+                        "council.paper-removed",
+                        "council.point-added",
+                        "council.point-ended",
+                        "council.point-heard",
+                        "council.point-left-out",
+                        "council.point-opened",
+                        "council.point-taken-up",
+                        "council.point-without-quorum",
+                        "council.proposal-withdrawn",
+                        "council.session-cancelled",
+                        "council.session-closed",
+                        "council.session-convened",
+                        "council.session-joined",
+                        "council.session-left",
+                        "council.session-moved",
+                        "council.session-opened",
+                        "council.session-remarked",
+                        "council.session-represented",
+                        "council.usual-agenda-kept")
+                .processes(READERS, "council-session")
+                .retainedAs(DECISIONS)
+                .page("/sessions/{id}")
+                .titledByNameOf("council_body", "body")
+                .linkedBy("session", 60, access::visible)
+                .shownOn(PageContent.known(
+                        "/bodies/{id}", "SELECT '/sessions/' || id FROM council_session WHERE body = :id", "session"))
+                .shownOn(PageContent.known(
+                        "/sessions/{id}",
+                        "SELECT '/rounds/' || round FROM council_session_point WHERE session = :id AND round IS NOT NULL",
+                        "ballot",
+                        "resolution"))
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

@@ -63,7 +63,8 @@ public class DraftDesk {
         Minutes minutes = context.minutes();
         Permission draft = context.statusIs(MinutesStatus.DRAFT);
         return draft.isGranted()
-                ? draft.unless(!table.has(minutes.id()), () -> new StateMoved("problem.minutes-without-words")).and(session.wording(minutes))
+                ? draft.unless(!table.has(minutes.id()), () -> new StateMoved("problem.minutes-without-words"))
+                        .and(session.wording(minutes))
                 : draft;
     }
 

@@ -20,11 +20,13 @@ public record MinutesContext(Minutes minutes, MinutesStanding standing, Target t
 
     /** Only the people who will sign the minutes edit their draft. */
     Permission editor() {
-        return Permission.granted().unless(standing.signs().isEmpty(), () -> new NotAllowed("problem.minutes-not-worded-by"));
+        return Permission.granted()
+                .unless(standing.signs().isEmpty(), () -> new NotAllowed("problem.minutes-not-worded-by"));
     }
 
     Permission statusIs(MinutesStatus required) {
-        return Permission.granted().unless(minutes.status() != required, () -> new StateMoved("problem.minutes-are." + minutes.status()));
+        return Permission.granted()
+                .unless(minutes.status() != required, () -> new StateMoved("problem.minutes-are." + minutes.status()));
     }
 
     @Component

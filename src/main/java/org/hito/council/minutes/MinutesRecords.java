@@ -47,39 +47,39 @@ class MinutesRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("minutes", "council_minutes")
-                        .parts(
-                                "council_minutes_file",
-                                "council_minutes_point",
-                                "council_minutes_series",
-                                "council_minutes_signature",
-                                "council_draft",
-                                "council_draft_comment",
-                                "council_draft_point",
-                                "council_draft_sharing",
-                                "council_draft_wording")
-                        .readableBy(READERS)
-                        .events(
-                                "council.minutes-approved",
-                                "council.minutes-carried",
-                                "council.minutes-closed",
-                                "council.minutes-commented",
-                                "council.minutes-corrected",
-                                "council.minutes-drafted",
-                                "council.minutes-rearranged",
-                                "council.minutes-shared",
-                                "council.minutes-signature-refused",
-                                "council.minutes-signed",
-                                "council.minutes-worded",
-                                "council.vote-told")
-                        .retainedAs(DECISIONS)
-                        .page("/minutes/{id}")
-                        .titledByNameOf("council_body", "body")
-                        .linkedBy("minutes", 50, minutesList::visible)
-                        .shownOn(PageContent.list("/minutes", "minutes"))
-                        .shownOn(PageContent.known("/bodies/{id}", "SELECT '/minutes/' || id FROM council_minutes WHERE body = :id", "minutes"))
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("minutes", "council_minutes")
+                .parts(
+                        "council_minutes_file",
+                        "council_minutes_point",
+                        "council_minutes_series",
+                        "council_minutes_signature",
+                        "council_draft",
+                        "council_draft_comment",
+                        "council_draft_point",
+                        "council_draft_sharing",
+                        "council_draft_wording")
+                .readableBy(READERS)
+                .events(
+                        "council.minutes-approved",
+                        "council.minutes-carried",
+                        "council.minutes-closed",
+                        "council.minutes-commented",
+                        "council.minutes-corrected",
+                        "council.minutes-drafted",
+                        "council.minutes-rearranged",
+                        "council.minutes-shared",
+                        "council.minutes-signature-refused",
+                        "council.minutes-signed",
+                        "council.minutes-worded",
+                        "council.vote-told")
+                .retainedAs(DECISIONS)
+                .page("/minutes/{id}")
+                .titledByNameOf("council_body", "body")
+                .linkedBy("minutes", 50, minutesList::visible)
+                .shownOn(PageContent.list("/minutes", "minutes"))
+                .shownOn(PageContent.known(
+                        "/bodies/{id}", "SELECT '/minutes/' || id FROM council_minutes WHERE body = :id", "minutes"))
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

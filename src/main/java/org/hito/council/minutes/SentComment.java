@@ -12,4 +12,5 @@ import org.jspecify.annotations.Nullable;
  * @param others unknown keys, which are rejected
  */
 public record SentComment(
-        @Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}
+        @Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {}

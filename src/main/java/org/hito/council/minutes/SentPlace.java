@@ -13,5 +13,5 @@ import org.jspecify.annotations.Nullable;
  * @param others unknown keys, which are rejected
  */
 public record SentPlace(
-        @Nullable Integer place,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}
+        @Nullable Integer place, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {}

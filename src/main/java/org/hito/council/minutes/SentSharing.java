@@ -14,4 +14,5 @@ import org.jspecify.annotations.Nullable;
  */
 public record SentSharing(
         @Schema(format = "date") @Nullable String until,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {}

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 public record SentSignature(
         @Schema(format = "password") @Nullable String password,
         @Nullable String statement,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {
 
     @Override
     public String toString() {

@@ -15,4 +15,5 @@ import org.jspecify.annotations.Nullable;
 @Schema(name = "SentMinutesVote")
 public record SentVote(
         @Nullable String secretary,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {}

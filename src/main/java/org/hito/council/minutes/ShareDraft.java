@@ -42,7 +42,16 @@ public class ShareDraft implements InputCommand<MinutesContext, SentSharing, Dra
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    ShareDraft(DraftDesk desk, CommentTable table, DraftReaders readers, DraftTrail trail, Notices notices, ApplicationEventPublisher events, CommunityCalendar calendar, CurrentActor currentActor, Clock clock) {
+    ShareDraft(
+            DraftDesk desk,
+            CommentTable table,
+            DraftReaders readers,
+            DraftTrail trail,
+            Notices notices,
+            ApplicationEventPublisher events,
+            CommunityCalendar calendar,
+            CurrentActor currentActor,
+            Clock clock) {
         this.desk = desk;
         this.table = table;
         this.readers = readers;

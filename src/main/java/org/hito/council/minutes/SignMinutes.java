@@ -45,7 +45,15 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
     private final Clock clock;
     private final MinutesContext.Loader loader;
 
-    SignMinutes(MinutesTable table, MinutesTrail trail, CloseMinutes close, FreshPassword password, TransactionTemplate transaction, CurrentActor currentActor, Clock clock, MinutesContext.Loader loader) {
+    SignMinutes(
+            MinutesTable table,
+            MinutesTrail trail,
+            CloseMinutes close,
+            FreshPassword password,
+            TransactionTemplate transaction,
+            CurrentActor currentActor,
+            Clock clock,
+            MinutesContext.Loader loader) {
         this.table = table;
         this.trail = trail;
         this.close = close;
@@ -69,13 +77,16 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
 
     @Override
     public Permission permission(MinutesContext context) {
-        return Permission.granted().unless(context.standing().signs().isEmpty(), () -> new NotAllowed("problem.not-a-signer"));
+        return Permission.granted()
+                .unless(context.standing().signs().isEmpty(), () -> new NotAllowed("problem.not-a-signer"));
     }
 
     @Override
     public Permission precondition(MinutesContext context) {
         return context.statusIs(MinutesStatus.APPROVED)
-                .unless(context.standing().awaited(context.minutes()).isEmpty(), () -> StateMoved.slip("problem.minutes-signed-already"));
+                .unless(
+                        context.standing().awaited(context.minutes()).isEmpty(),
+                        () -> StateMoved.slip("problem.minutes-signed-already"));
     }
 
     @Override

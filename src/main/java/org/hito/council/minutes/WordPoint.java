@@ -67,7 +67,18 @@ public class WordPoint implements FormCommand<MinutesContext, DraftId>, SubjectL
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    WordPoint(StartDrafts drafts, DraftDesk desk, DraftTable table, AgreeTasks agree, PeopleOfPoint people, People accounts, JsonMapper json, MinutesContext.Loader loader, PointComments comments, CurrentActor currentActor, Clock clock) {
+    WordPoint(
+            StartDrafts drafts,
+            DraftDesk desk,
+            DraftTable table,
+            AgreeTasks agree,
+            PeopleOfPoint people,
+            People accounts,
+            JsonMapper json,
+            MinutesContext.Loader loader,
+            PointComments comments,
+            CurrentActor currentActor,
+            Clock clock) {
         this.drafts = drafts;
         this.desk = desk;
         this.table = table;
@@ -107,7 +118,9 @@ public class WordPoint implements FormCommand<MinutesContext, DraftId>, SubjectL
 
     @Override
     public String title(MinutesContext context) {
-        return context.minutes().in(LocaleContextHolder.getLocale().getLanguage()).title();
+        return context.minutes()
+                .in(LocaleContextHolder.getLocale().getLanguage())
+                .title();
     }
 
     @Override
@@ -181,7 +194,9 @@ public class WordPoint implements FormCommand<MinutesContext, DraftId>, SubjectL
         DraftPoint point = desk.point(context);
         DraftPoint.Wording last = point.wording();
         if (last != null && !last.id().equals(wordingRead(context.target()))) {
-            String author = accounts.find(last.by()).map(PersonView::displayName).orElse(last.by().toString());
+            String author = accounts.find(last.by())
+                    .map(PersonView::displayName)
+                    .orElse(last.by().toString());
             throw StateMoved.slip("problem.point-worded-meanwhile", author);
         }
         save(context.minutes(), point, form);
@@ -198,7 +213,8 @@ public class WordPoint implements FormCommand<MinutesContext, DraftId>, SubjectL
         String title = desk.typed(point, form.title().strip());
         String discussed = Objects.requireNonNullElse(form.discussed(), "").strip();
         List<WordPointForm.Row> rows = Objects.requireNonNullElse(form.tasks(), List.of());
-        boolean tasksChanged = agree.execute(minutes, point.number(), rows.stream().map(this::agreed).toList());
+        boolean tasksChanged = agree.execute(
+                minutes, point.number(), rows.stream().map(this::agreed).toList());
         DraftPoint.Wording last = point.wording();
         boolean same = title.equals(desk.title(point)) && discussed.equals(last == null ? "" : last.discussed());
         // Saving an unchanged text still counts as an answer to open comments.
@@ -207,19 +223,30 @@ public class WordPoint implements FormCommand<MinutesContext, DraftId>, SubjectL
         }
         table.word(
                 point.id(),
-                new DraftPoint.Wording(UUID.randomUUID(), last == null ? 1 : last.ordinal() + 1, title, discussed, currentActor.person(), clock.instant()));
-        desk.follow(minutes, RewordMinutes.Change.WORDED, Map.of("point", point.number(), "title", title, "text", discussed));
+                new DraftPoint.Wording(
+                        UUID.randomUUID(),
+                        last == null ? 1 : last.ordinal() + 1,
+                        title,
+                        discussed,
+                        currentActor.person(),
+                        clock.instant()));
+        desk.follow(
+                minutes,
+                RewordMinutes.Change.WORDED,
+                Map.of("point", point.number(), "title", title, "text", discussed));
     }
 
     private boolean hasOpenComments(DraftPoint point) {
-        return desk.comments(point.minutes()).stream().anyMatch(it -> it.point().equals(point.id()) && !it.answered(point));
+        return desk.comments(point.minutes()).stream()
+                .anyMatch(it -> it.point().equals(point.id()) && !it.answered(point));
     }
 
     /** The id of the wording that the user had read. The API sends it as {@code over}, the page in the form's topic. */
     private static @Nullable UUID wordingRead(Target target) {
         String over = target.parameter("over");
         return over == null
-                ? Topic.of(Objects.requireNonNullElse(target.parameter("_topic"), "")).chosen()
+                ? Topic.of(Objects.requireNonNullElse(target.parameter("_topic"), ""))
+                        .chosen()
                 : Ids.find(over).orElse(null);
     }
 

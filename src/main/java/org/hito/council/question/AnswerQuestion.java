@@ -29,7 +29,10 @@ import org.hito.platform.StateMoved;
         optionalBody = true,
         may = "answer",
         notice = "council.question.answered")
-public class AnswerQuestion implements InputCommand<QuestionContext, SentText, QuestionContext>, SubjectLoader<QuestionContext>, ApiView<QuestionContext, List<QuestionsOfItem.Asked>> {
+public class AnswerQuestion
+        implements InputCommand<QuestionContext, SentText, QuestionContext>,
+                SubjectLoader<QuestionContext>,
+                ApiView<QuestionContext, List<QuestionsOfItem.Asked>> {
 
     private final QuestionTable table;
     private final RoundAccess access;
@@ -39,7 +42,14 @@ public class AnswerQuestion implements InputCommand<QuestionContext, SentText, Q
     private final Clock clock;
     private final QuestionsOfItem questions;
 
-    AnswerQuestion(QuestionTable table, RoundAccess access, Initiatives initiatives, CurrentActor currentActor, Trail trail, Clock clock, QuestionsOfItem questions) {
+    AnswerQuestion(
+            QuestionTable table,
+            RoundAccess access,
+            Initiatives initiatives,
+            CurrentActor currentActor,
+            Trail trail,
+            Clock clock,
+            QuestionsOfItem questions) {
         this.table = table;
         this.access = access;
         this.initiatives = initiatives;

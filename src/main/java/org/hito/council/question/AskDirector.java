@@ -25,7 +25,8 @@ import org.hito.platform.StateMoved;
         optionalBody = true,
         may = "ask",
         notice = "council.question.asked")
-public class AskDirector implements InputCommand<RoundContext, SentText, None>, ApiView<RoundContext, List<QuestionsOfItem.Asked>> {
+public class AskDirector
+        implements InputCommand<RoundContext, SentText, None>, ApiView<RoundContext, List<QuestionsOfItem.Asked>> {
 
     private final QuestionTable table;
     private final Trail trail;
@@ -72,7 +73,8 @@ public class AskDirector implements InputCommand<RoundContext, SentText, None>, 
 
     static TrailEntry entry(Item item, String event, MemberQuestion question) {
         UUID initiative = item.initiative();
-        return TrailEntry.of(initiative == null ? AuditStream.body(item.body()) : AuditStream.initiative(initiative), event)
+        return TrailEntry.of(
+                        initiative == null ? AuditStream.body(item.body()) : AuditStream.initiative(initiative), event)
                 .with("item", item.id().toString())
                 .with("title", item.title())
                 .with("question", question.id().toString());

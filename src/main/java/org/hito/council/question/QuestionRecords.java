@@ -24,14 +24,13 @@ class QuestionRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("member-question", "council_question")
-                        .readableBy(UNLESS_RECUSED)
-                        .events("council.question-answered", "council.question-asked")
-                        .retainedAs(DECISIONS)
-                        .address("/questions/{id}")
-                        .titledBy("(SELECT title FROM council_item WHERE id = it.item)")
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("member-question", "council_question")
+                .readableBy(UNLESS_RECUSED)
+                .events("council.question-answered", "council.question-asked")
+                .retainedAs(DECISIONS)
+                .address("/questions/{id}")
+                .titledBy("(SELECT title FROM council_item WHERE id = it.item)")
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

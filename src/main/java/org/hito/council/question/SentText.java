@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param others unknown keys
  */
-public record SentText(@Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {
+public record SentText(
+        @Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {
 
     private static final int MAX_LENGTH = 2_000;
 

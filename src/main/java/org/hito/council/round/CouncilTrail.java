@@ -402,7 +402,8 @@ public class CouncilTrail {
 
     private static TrailEntry of(Item item, String event) {
         UUID initiative = item.initiative();
-        return TrailEntry.of(initiative == null ? AuditStream.body(item.body()) : AuditStream.initiative(initiative), event);
+        return TrailEntry.of(
+                initiative == null ? AuditStream.body(item.body()) : AuditStream.initiative(initiative), event);
     }
 
     private static Map<String, @Nullable Object> seat(RollSeat seat) {

@@ -37,7 +37,10 @@ public class ObjectToConsent implements ButtonCommand<RoundContext, None> {
                 .unless(round.consentUntil() == null, () -> new StateMoved("problem.consent-not-asked"));
         return proposed.unless(
                 proposed.isGranted()
-                        && !session.isPresent(round.id(), seat(context).seat(), context.reader().person()),
+                        && !session.isPresent(
+                                round.id(),
+                                seat(context).seat(),
+                                context.reader().person()),
                 () -> new StateMoved("problem.not-at-the-session"));
     }
 

@@ -66,19 +66,18 @@ class RollRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("roll", "council_round_seat")
-                        .parts("council_recusal_claim")
-                        .readableBy(BALLOT)
-                        .events(
-                                "council.attendance-noted",
-                                "council.recusal-claimed",
-                                "council.recusal-declared",
-                                "council.recusal-dismissed",
-                                "council.recusal-of-director",
-                                "council.recusal-upheld")
-                        .retainedAs(DECISIONS)
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("roll", "council_round_seat")
+                .parts("council_recusal_claim")
+                .readableBy(BALLOT)
+                .events(
+                        "council.attendance-noted",
+                        "council.recusal-claimed",
+                        "council.recusal-declared",
+                        "council.recusal-dismissed",
+                        "council.recusal-of-director",
+                        "council.recusal-upheld")
+                .retainedAs(DECISIONS)
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

@@ -22,7 +22,9 @@ import org.hito.platform.StateMoved;
         page = "/rounds/{id}/recusals/{claim}/ruling",
         operation = "recusal_rule",
         notice = "council.claim.dismissed")
-public class RuleOnRecusal implements InputCommand<RuleOnRecusal.ClaimOnRound, SentRuling, None>, SubjectLoader<RuleOnRecusal.ClaimOnRound> {
+public class RuleOnRecusal
+        implements InputCommand<RuleOnRecusal.ClaimOnRound, SentRuling, None>,
+                SubjectLoader<RuleOnRecusal.ClaimOnRound> {
 
     private final RoundWriter writer;
     private final SeatDone seatDone;
@@ -70,7 +72,8 @@ public class RuleOnRecusal implements InputCommand<RuleOnRecusal.ClaimOnRound, S
         Optional<Claimed> forAnother = subject.find()
                 .filter(it -> !Rulers.on(context.round(), it.seat(), it.claim().claimedBy())
                         .equals(Optional.of(context.reader().person())));
-        return Permission.granted().unless(forAnother.isPresent(), () -> new NotAllowed("problem.not-the-one-who-rules"));
+        return Permission.granted()
+                .unless(forAnother.isPresent(), () -> new NotAllowed("problem.not-the-one-who-rules"));
     }
 
     @Override
@@ -78,7 +81,9 @@ public class RuleOnRecusal implements InputCommand<RuleOnRecusal.ClaimOnRound, S
         return subject.find()
                 .map(it -> subject.context()
                         .whileVoting()
-                        .unless(!it.claim().open() || it.seat().recused(), () -> StateMoved.slip("problem.claim-ruled")))
+                        .unless(
+                                !it.claim().open() || it.seat().recused(),
+                                () -> StateMoved.slip("problem.claim-ruled")))
                 .orElseGet(() -> Permission.granted().unless(true, () -> new NotFound("problem.claim-not-found")));
     }
 

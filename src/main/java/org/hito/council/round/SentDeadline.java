@@ -16,4 +16,5 @@ import org.jspecify.annotations.Nullable;
 public record SentDeadline(
         @Nullable String date,
         @Nullable String time,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {}

@@ -15,4 +15,5 @@ import org.jspecify.annotations.Nullable;
 public record SentRecusal(
         @Nullable String grounds,
         @Nullable String seat,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {}

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 public record SentRuling(
         @Schema(allowableValues = {"UPHELD", "DISMISSED"}) @Nullable String ruling,
         @Nullable String grounds,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {
 
     enum Choice {
         UPHELD,

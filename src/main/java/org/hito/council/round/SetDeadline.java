@@ -43,7 +43,15 @@ public class SetDeadline implements InputCommand<RoundContext, SentDeadline, Non
     private final Moments moments;
     private final Clock clock;
 
-    SetDeadline(RoundTable rounds, RoundWriter writer, RoundToken token, CouncilTrail trail, CommunityCalendar calendar, WorkingDays days, Moments moments, Clock clock) {
+    SetDeadline(
+            RoundTable rounds,
+            RoundWriter writer,
+            RoundToken token,
+            CouncilTrail trail,
+            CommunityCalendar calendar,
+            WorkingDays days,
+            Moments moments,
+            Clock clock) {
         this.rounds = rounds;
         this.writer = writer;
         this.token = token;

@@ -44,8 +44,10 @@ public class AddRemark implements InputCommand<SessionContext, SentWords, None> 
     @Override
     public Permission permission(SessionContext context) {
         SessionStanding standing = context.standing();
-        boolean present = context.session().seats().stream().anyMatch(it -> it.present() && standing.person().equals(it.person()));
-        return Permission.granted().unless(!present && !standing.runs(), () -> new NotAllowed("problem.not-at-the-session"));
+        boolean present = context.session().seats().stream()
+                .anyMatch(it -> it.present() && standing.person().equals(it.person()));
+        return Permission.granted()
+                .unless(!present && !standing.runs(), () -> new NotAllowed("problem.not-at-the-session"));
     }
 
     @Override

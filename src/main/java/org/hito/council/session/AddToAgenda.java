@@ -45,7 +45,14 @@ public class AddToAgenda implements InputCommand<SessionContext, SentPoint, None
     private final Notices notices;
     private final ApplicationEventPublisher events;
 
-    AddToAgenda(SessionWriter writer, SessionTrail trail, AgendaPoints points, NoticePeriod noticePeriod, Bodies bodies, Notices notices, ApplicationEventPublisher events) {
+    AddToAgenda(
+            SessionWriter writer,
+            SessionTrail trail,
+            AgendaPoints points,
+            NoticePeriod noticePeriod,
+            Bodies bodies,
+            Notices notices,
+            ApplicationEventPublisher events) {
         this.writer = writer;
         this.trail = trail;
         this.points = points;
@@ -65,7 +72,10 @@ public class AddToAgenda implements InputCommand<SessionContext, SentPoint, None
         Session session = context.session();
         Permission convened = context.statusIn(SessionStatus.CONVENED);
         return convened.isGranted()
-                ? noticePeriod.permission(bodies.get(session.body()).rule(), session.planned(), context.standing().chairs())
+                ? noticePeriod.permission(
+                        bodies.get(session.body()).rule(),
+                        session.planned(),
+                        context.standing().chairs())
                 : convened;
     }
 
@@ -79,7 +89,8 @@ public class AddToAgenda implements InputCommand<SessionContext, SentPoint, None
         Session session = context.session();
         UUID id = session.id();
         Body body = bodies.get(session.body());
-        noticePeriod.mustBeKept(body.rule(), session.planned(), context.standing().chairs(), urgency);
+        noticePeriod.mustBeKept(
+                body.rule(), session.planned(), context.standing().chairs(), urgency);
         List<UUID> asked = points.asked(session.body(), session.secretary(), items);
         List<Item> waiting = points.waiting(session.body(), asked);
         points.putOff(asked, id, session.planned(), session.place());

@@ -35,7 +35,8 @@ import org.springframework.core.annotation.Order;
 public class ArrangeAgenda implements InputCommand<SessionContext, SentAgenda, None> {
 
     /** @param secret null leaves the kind of vote unchanged */
-    private record Wanted(int number, @Nullable String presenter, @Nullable Integer minutes, @Nullable Boolean secret) {}
+    private record Wanted(
+            int number, @Nullable String presenter, @Nullable Integer minutes, @Nullable Boolean secret) {}
 
     private final SessionWriter writer;
     private final SessionTrail trail;
@@ -62,7 +63,8 @@ public class ArrangeAgenda implements InputCommand<SessionContext, SentAgenda, N
         List<Wanted> wanted = read(input, check);
         check.validate();
         Session session = context.session();
-        Set<Integer> numbers = session.agenda().stream().map(AgendaPoint::number).collect(Collectors.toSet());
+        Set<Integer> numbers =
+                session.agenda().stream().map(AgendaPoint::number).collect(Collectors.toSet());
         Set<Integer> named = new HashSet<>();
         if (!wanted.stream().allMatch(it -> named.add(it.number())) || !named.equals(numbers)) {
             throw StateMoved.slip("problem.agenda-other-points");

@@ -40,7 +40,16 @@ public class CancelSession implements InputCommand<SessionContext, SentWords, No
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    CancelSession(SessionWriter writer, SessionToken token, SessionTrail trail, AgendaItems items, Bodies bodies, Notices notices, ApplicationEventPublisher events, CurrentActor currentActor, Clock clock) {
+    CancelSession(
+            SessionWriter writer,
+            SessionToken token,
+            SessionTrail trail,
+            AgendaItems items,
+            Bodies bodies,
+            Notices notices,
+            ApplicationEventPublisher events,
+            CurrentActor currentActor,
+            Clock clock) {
         this.writer = writer;
         this.token = token;
         this.trail = trail;

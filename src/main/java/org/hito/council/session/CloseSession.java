@@ -48,7 +48,19 @@ public class CloseSession implements InputCommand<SessionContext, SentWords, Non
     private final Clock clock;
     private final SessionContext.Loader sessions;
 
-    CloseSession(SessionAccess access, SessionTable table, SessionWriter writer, CountPoint countPoint, SessionToken token, SessionTrail trail, AgendaItems items, Notices notices, ApplicationEventPublisher events, CurrentActor currentActor, Clock clock, SessionContext.Loader sessions) {
+    CloseSession(
+            SessionAccess access,
+            SessionTable table,
+            SessionWriter writer,
+            CountPoint countPoint,
+            SessionToken token,
+            SessionTrail trail,
+            AgendaItems items,
+            Notices notices,
+            ApplicationEventPublisher events,
+            CurrentActor currentActor,
+            Clock clock,
+            SessionContext.Loader sessions) {
         this.access = access;
         this.table = table;
         this.writer = writer;

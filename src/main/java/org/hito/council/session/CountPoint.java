@@ -38,7 +38,14 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
     private final AgendaItems items;
     private final PointContext.Loader points;
 
-    CountPoint(SessionAccess access, SessionRounds rounds, SessionWriter writer, SessionToken token, SessionTrail trail, AgendaItems items, PointContext.Loader points) {
+    CountPoint(
+            SessionAccess access,
+            SessionRounds rounds,
+            SessionWriter writer,
+            SessionToken token,
+            SessionTrail trail,
+            AgendaItems items,
+            PointContext.Loader points) {
         this.access = access;
         this.rounds = rounds;
         this.writer = writer;
@@ -52,7 +59,10 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
     public Permission permission(PointContext context) {
         SessionStanding standing = context.standing();
         Round round = standing.voting();
-        Permission voting = context.parent().organiser().and(context.open()).and(context.initiativeActive())
+        Permission voting = context.parent()
+                .organiser()
+                .and(context.open())
+                .and(context.initiativeActive())
                 .unless(
                         round != null && round.secret() && !complete(round),
                         () -> new StateMoved("problem.secret-votes-missing"));

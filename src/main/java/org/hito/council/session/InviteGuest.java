@@ -35,7 +35,9 @@ public class InviteGuest implements InputCommand<PointContext, SentAttendance, N
     @Override
     public Permission precondition(PointContext context) {
         AgendaPoint point = context.point();
-        return context.parent().notEnded().unless(point.status() != AgendaStatus.WAITING && !point.open(), context::wrongStatus);
+        return context.parent()
+                .notEnded()
+                .unless(point.status() != AgendaStatus.WAITING && !point.open(), context::wrongStatus);
     }
 
     @Override

@@ -48,7 +48,17 @@ public class LeaveOutPoint implements InputCommand<PointContext, SentWords, None
     private final ApplicationEventPublisher events;
     private final CommunityCalendar calendar;
 
-    LeaveOutPoint(SessionAccess access, SessionWriter writer, AgendaItems items, SetDeadline deadline, SessionToken token, SessionTrail trail, Bodies bodies, Notices notices, ApplicationEventPublisher events, CommunityCalendar calendar) {
+    LeaveOutPoint(
+            SessionAccess access,
+            SessionWriter writer,
+            AgendaItems items,
+            SetDeadline deadline,
+            SessionToken token,
+            SessionTrail trail,
+            Bodies bodies,
+            Notices notices,
+            ApplicationEventPublisher events,
+            CommunityCalendar calendar) {
         this.access = access;
         this.writer = writer;
         this.items = items;
@@ -75,7 +85,8 @@ public class LeaveOutPoint implements InputCommand<PointContext, SentWords, None
                 .and(context.parent().noPointOpen())
                 .and(context.waiting())
                 .unless(
-                        session.status() == SessionStatus.CONVENED && session.waiting().size() == 1,
+                        session.status() == SessionStatus.CONVENED
+                                && session.waiting().size() == 1,
                         () -> new StateMoved("problem.agenda-empty"));
     }
 
@@ -84,7 +95,8 @@ public class LeaveOutPoint implements InputCommand<PointContext, SentWords, None
         SentWords fields = input.unwrap(check);
         String grounds = check.grounds(fields.grounds());
         String then = fields.then();
-        boolean writtenVote = then == null || then.isEmpty() || check.choice("then", then, Then.values()) == Then.WRITTEN_VOTE;
+        boolean writtenVote =
+                then == null || then.isEmpty() || check.choice("then", then, Then.values()) == Then.WRITTEN_VOTE;
         LocalDate closes = writtenVote ? check.optionalDay("closes", fields.closes()) : null;
         check.validate();
         if (leaveOut(context, grounds, writtenVote, closes == null ? null : calendar.endOf(closes))) {

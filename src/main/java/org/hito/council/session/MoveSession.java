@@ -47,7 +47,19 @@ public class MoveSession implements InputCommand<SessionContext, SentMove, None>
     private final ApplicationEventPublisher events;
     private final CommunityCalendar calendar;
 
-    MoveSession(SessionTable table, SessionWriter writer, SessionToken token, SessionTrail trail, AgendaPoints points, NoticePeriod noticePeriod, Bodies bodies, Notices notices, Moments moments, OwnWords words, ApplicationEventPublisher events, CommunityCalendar calendar) {
+    MoveSession(
+            SessionTable table,
+            SessionWriter writer,
+            SessionToken token,
+            SessionTrail trail,
+            AgendaPoints points,
+            NoticePeriod noticePeriod,
+            Bodies bodies,
+            Notices notices,
+            Moments moments,
+            OwnWords words,
+            ApplicationEventPublisher events,
+            CommunityCalendar calendar) {
         this.table = table;
         this.writer = writer;
         this.token = token;
@@ -80,7 +92,8 @@ public class MoveSession implements InputCommand<SessionContext, SentMove, None>
         check.validate();
         Session before = context.session();
         UUID id = before.id();
-        Instant planned = calendar.at(day, time == null ? calendar.at(before.planned()).toLocalTime() : time);
+        Instant planned =
+                calendar.at(day, time == null ? calendar.at(before.planned()).toLocalTime() : time);
         if (planned.equals(before.planned())) {
             throw StateMoved.slip("problem.session-not-moved");
         }

@@ -45,7 +45,8 @@ public class ObjectToHand implements InputCommand<PointContext, SentWords, None>
     @Override
     public Permission precondition(PointContext context) {
         boolean recorded = seat(context)
-                .filter(seat -> context.point().hands().stream().anyMatch(it -> it.seat().equals(seat.seat())))
+                .filter(seat -> context.point().hands().stream()
+                        .anyMatch(it -> it.seat().equals(seat.seat())))
                 .isPresent();
         return context.open().unless(!recorded, () -> new StateMoved("problem.no-hand"));
     }

@@ -25,7 +25,8 @@ import org.hito.platform.StateMoved;
         operation = "phone_object",
         optionalBody = true,
         notice = "council.phone.objected")
-public class ObjectToVote implements InputCommand<RoundContext, SentVote, None>, ApiView<RoundContext, List<PhonedVotesOfRound.Phoned>> {
+public class ObjectToVote
+        implements InputCommand<RoundContext, SentVote, None>, ApiView<RoundContext, List<PhonedVotesOfRound.Phoned>> {
 
     private final PhonedVotes votes;
     private final CouncilTrail trail;

@@ -61,7 +61,9 @@ public class OpenPoint implements InputCommand<PointContext, SentWords, None> {
                 .and(context.parent().noPointOpen())
                 .and(context.waiting())
                 .and(context.initiativeActive());
-        return ready.isGranted() && !context.point().heard() ? lastMinutes.vote(context.point().item()) : ready;
+        return ready.isGranted() && !context.point().heard()
+                ? lastMinutes.vote(context.point().item())
+                : ready;
     }
 
     /** The API accepts a body and ignores it. */
@@ -77,7 +79,8 @@ public class OpenPoint implements InputCommand<PointContext, SentWords, None> {
         if (context.point().heard()) {
             return standard.notice("council.session.listens");
         }
-        AgendaPoint opened = access.visible(context.session().id()).point(context.point().number());
+        AgendaPoint opened =
+                access.visible(context.session().id()).point(context.point().number());
         return opened.status() == AgendaStatus.NO_QUORUM ? standard.notice("council.session.no-quorum") : standard;
     }
 

@@ -46,7 +46,8 @@ public class PhonedVotesOfRound {
     private final People people;
     private final Commands commands;
 
-    PhonedVotesOfRound(PhonedVotes votes, RoundAccess access, RoundStandings standings, People people, Commands commands) {
+    PhonedVotesOfRound(
+            PhonedVotes votes, RoundAccess access, RoundStandings standings, People people, Commands commands) {
         this.votes = votes;
         this.access = access;
         this.standings = standings;
@@ -88,7 +89,9 @@ public class PhonedVotesOfRound {
                 name(vote.writtenBy(), names),
                 vote.at(),
                 vote.objection() != null,
-                mine && commands.permits(ObjectToVote.class, new RoundContext(round, reader)) ? List.of("object") : List.of());
+                mine && commands.permits(ObjectToVote.class, new RoundContext(round, reader))
+                        ? List.of("object")
+                        : List.of());
     }
 
     private static String name(UUID person, Map<UUID, PersonView> names) {

@@ -30,7 +30,8 @@ public record PointContext(SessionContext parent, AgendaPoint point) {
 
     /** Voting pauses while the point's initiative is on hold, and stops when the initiative ends. */
     Permission initiativeActive() {
-        InitiativeStatus status = point.initiative() == null ? null : standing().initiatives().get(point.initiative());
+        InitiativeStatus status =
+                point.initiative() == null ? null : standing().initiatives().get(point.initiative());
         return status == null ? Permission.granted() : status.work();
     }
 

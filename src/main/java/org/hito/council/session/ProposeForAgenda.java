@@ -37,7 +37,8 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         notice = "portfolio.ahead.proposed-notice",
         errors = CommandRoute.Errors.ALL)
-public class ProposeForAgenda implements ButtonCommand<ProposeForAgenda.Candidate, None>, SubjectLoader<ProposeForAgenda.Candidate> {
+public class ProposeForAgenda
+        implements ButtonCommand<ProposeForAgenda.Candidate, None>, SubjectLoader<ProposeForAgenda.Candidate> {
 
     /**
      * What could go on the next agenda of a body.
@@ -122,11 +123,11 @@ public class ProposeForAgenda implements ButtonCommand<ProposeForAgenda.Candidat
         if (!proposals.add(id, currentActor.person(), clock.instant())) {
             throw StateMoved.slip("problem.item-proposed");
         }
-        trail.record(
-                TrailEntry.of(AuditStream.initiative(Objects.requireNonNull(item.initiative())), "council.item-proposed")
-                        .with("item", id.toString())
-                        .with("body", item.body().toString())
-                        .with("title", item.title()));
+        trail.record(TrailEntry.of(
+                        AuditStream.initiative(Objects.requireNonNull(item.initiative())), "council.item-proposed")
+                .with("item", id.toString())
+                .with("body", item.body().toString())
+                .with("title", item.title()));
         return None.NONE;
     }
 

@@ -19,7 +19,8 @@ import org.springframework.http.HttpStatus;
         operation = "agendasOfBody_remove",
         status = HttpStatus.NO_CONTENT,
         notice = "council.agendas.removed")
-public class RemoveNamedAgenda implements ButtonCommand<RemoveNamedAgenda.Selection, None>, SubjectLoader<RemoveNamedAgenda.Selection> {
+public class RemoveNamedAgenda
+        implements ButtonCommand<RemoveNamedAgenda.Selection, None>, SubjectLoader<RemoveNamedAgenda.Selection> {
 
     /** @param agenda its id, which is looked up only after the permission check */
     public record Selection(Body body, String agenda) {}

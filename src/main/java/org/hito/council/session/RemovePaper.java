@@ -15,7 +15,8 @@ import org.hito.platform.Permission;
         api = "DELETE /api/sessions/{id}/papers/{paper}",
         operation = "agenda_remove",
         notice = "council.agenda.paper-removed")
-public class RemovePaper implements ButtonCommand<RemovePaper.Attachment, SessionId>, SubjectLoader<RemovePaper.Attachment> {
+public class RemovePaper
+        implements ButtonCommand<RemovePaper.Attachment, SessionId>, SubjectLoader<RemovePaper.Attachment> {
 
     public record Attachment(PointContext at, AgendaPaper paper) {}
 
@@ -25,7 +26,12 @@ public class RemovePaper implements ButtonCommand<RemovePaper.Attachment, Sessio
     private final AgendaItems items;
     private final SessionTrail trail;
 
-    RemovePaper(SessionContext.Loader sessions, KeepPapers files, AgendaPapers papers, AgendaItems items, SessionTrail trail) {
+    RemovePaper(
+            SessionContext.Loader sessions,
+            KeepPapers files,
+            AgendaPapers papers,
+            AgendaItems items,
+            SessionTrail trail) {
         this.sessions = sessions;
         this.files = files;
         this.papers = papers;

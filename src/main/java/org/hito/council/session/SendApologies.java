@@ -54,7 +54,8 @@ public class SendApologies implements InputCommand<SessionContext, SentAttendanc
         if (comes) {
             attendants.takeBack(session.id(), seat.id());
         } else {
-            attendants.excuse(session.id(), new Apology(seat.id(), context.standing().person(), grounds));
+            attendants.excuse(
+                    session.id(), new Apology(seat.id(), context.standing().person(), grounds));
         }
         trail.apologies(session, seat, comes, grounds);
         return None.NONE;
@@ -63,7 +64,8 @@ public class SendApologies implements InputCommand<SessionContext, SentAttendanc
     @Override
     public Redirect redirect(SessionContext context, None result, Redirect standard) {
         UUID seat = seat(context).orElseThrow().id();
-        boolean excused = attendants.apologies(context.session().id()).stream().anyMatch(it -> it.seat().equals(seat));
+        boolean excused = attendants.apologies(context.session().id()).stream()
+                .anyMatch(it -> it.seat().equals(seat));
         return standard.notice(excused ? "council.apologies.sent" : "council.apologies.taken-back");
     }
 

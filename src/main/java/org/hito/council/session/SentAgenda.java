@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record SentAgenda(
         @Nullable List<SentSlot> points,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {
 
     /**
      * @param number the point's number, which does not change

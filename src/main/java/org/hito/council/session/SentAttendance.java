@@ -18,4 +18,5 @@ public record SentAttendance(
         @Nullable String name,
         @Nullable Boolean comes,
         @Nullable String grounds,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {}

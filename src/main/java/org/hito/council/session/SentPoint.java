@@ -28,4 +28,5 @@ public record SentPoint(
         @Nullable Boolean heard,
         @Nullable String presenter,
         @Nullable Integer minutes,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {}

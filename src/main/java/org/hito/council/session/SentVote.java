@@ -14,4 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param grounds for all but APPROVE; of an objection, what is wrong
  * @param others unknown keys
  */
-public record SentVote(@Nullable String seat, @Nullable String vote, @Nullable String grounds, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}
+public record SentVote(
+        @Nullable String seat,
+        @Nullable String vote,
+        @Nullable String grounds,
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {}

@@ -32,7 +32,13 @@ public record SentWords(
         Map<String, @Nullable Object> rest = data == null ? new HashMap<>() : new HashMap<>(data);
         SentWords fields = data == null
                 ? this
-                : new SentWords(null, take(rest, "grounds"), take(rest, "text"), take(rest, "then"), take(rest, "closes"), null);
+                : new SentWords(
+                        null,
+                        take(rest, "grounds"),
+                        take(rest, "text"),
+                        take(rest, "then"),
+                        take(rest, "closes"),
+                        null);
         if (others != null) {
             rest.putAll(others);
         }

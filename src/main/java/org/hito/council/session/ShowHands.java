@@ -39,7 +39,10 @@ public class ShowHands {
     public record Hand(UUID seat, Said said) {}
 
     public Permission permission(PointContext context) {
-        return context.parent().organiser().and(context.open()).and(context.initiativeActive())
+        return context.parent()
+                .organiser()
+                .and(context.open())
+                .and(context.initiativeActive())
                 .unless(context.point().heard(), () -> new StateMoved("problem.point-heard"))
                 .unless(context.standing().secret(), () -> new StateMoved("problem.secret-vote"));
     }

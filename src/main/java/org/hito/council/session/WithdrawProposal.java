@@ -30,7 +30,8 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         notice = "portfolio.ahead.withdrawn-notice",
         errors = CommandRoute.Errors.ALL)
-public class WithdrawProposal implements ButtonCommand<WithdrawProposal.Proposed, None>, SubjectLoader<WithdrawProposal.Proposed> {
+public class WithdrawProposal
+        implements ButtonCommand<WithdrawProposal.Proposed, None>, SubjectLoader<WithdrawProposal.Proposed> {
 
     /** @param proposal null if nobody has proposed the item */
     public record Proposed(Item item, @Nullable Proposal proposal) {}

@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
         optionalBody = true,
         may = "phone",
         notice = "council.phone.written")
-public class WriteDownVote implements InputCommand<RoundContext, SentVote, None>, ApiView<RoundContext, List<PhonedVotesOfRound.Phoned>> {
+public class WriteDownVote
+        implements InputCommand<RoundContext, SentVote, None>, ApiView<RoundContext, List<PhonedVotesOfRound.Phoned>> {
 
     static final String TOLD = "council.vote-phoned";
 
@@ -55,7 +56,13 @@ public class WriteDownVote implements InputCommand<RoundContext, SentVote, None>
     private final Notices notices;
     private final PhonedVotesOfRound phoned;
 
-    WriteDownVote(RoundAccess access, SessionAccess sessions, PhonedVotes votes, CouncilTrail trail, Notices notices, PhonedVotesOfRound phoned) {
+    WriteDownVote(
+            RoundAccess access,
+            SessionAccess sessions,
+            PhonedVotes votes,
+            CouncilTrail trail,
+            Notices notices,
+            PhonedVotesOfRound phoned) {
         this.access = access;
         this.sessions = sessions;
         this.votes = votes;
@@ -69,7 +76,8 @@ public class WriteDownVote implements InputCommand<RoundContext, SentVote, None>
     public Permission permission(RoundContext context) {
         return Permission.granted()
                 .unless(
-                        isOpenInWriting(context) && !keeps(context.round(), context.reader().person()),
+                        isOpenInWriting(context)
+                                && !keeps(context.round(), context.reader().person()),
                         () -> new NotAllowed("problem.secretary-writes-votes"));
     }
 
@@ -90,7 +98,9 @@ public class WriteDownVote implements InputCommand<RoundContext, SentVote, None>
         String grounds = check.optionalGrounds(input.grounds());
         check.between(
                 Set.of("seat", "vote", "grounds"),
-                () -> vote.needsGrounds() && grounds == null ? List.of(FieldError.of("grounds", "required")) : List.of());
+                () -> vote.needsGrounds() && grounds == null
+                        ? List.of(FieldError.of("grounds", "required"))
+                        : List.of());
         check.validate();
         write(context.round(), context.reader(), Ids.of(seat, "problem.seat-not-found"), vote, grounds);
         return None.NONE;
@@ -122,7 +132,9 @@ public class WriteDownVote implements InputCommand<RoundContext, SentVote, None>
 
     private static boolean isOpenInWriting(RoundContext context) {
         Round round = context.round();
-        return round.open() && !round.call().inSession() && !context.reader().now().isAfter(round.deadline());
+        return round.open()
+                && !round.call().inSession()
+                && !context.reader().now().isAfter(round.deadline());
     }
 
     private boolean keeps(Round round, UUID person) {

@@ -13,28 +13,26 @@ import org.springframework.stereotype.Component;
 @Component
 class ArrivalRecords implements RecordDeclaration {
 
-    private static final String FILES =
-            "SELECT initiative AS id, initiative, files FROM creation_arrival_milestone";
+    private static final String FILES = "SELECT initiative AS id, initiative, files FROM creation_arrival_milestone";
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("arrival", "creation_arrival")
-                        .parts("creation_arrival_milestone")
-                        .readableBy(READERS)
-                        .events(
-                                "initiative.arrival-confirmed",
-                                "initiative.arrival-refused",
-                                "initiative.brought-in",
-                                "initiative.confirmation-asked",
-                                "initiative.earlier-launch-corrected",
-                                "initiative.earlier-milestone-corrected",
-                                "initiative.earlier-milestone-open",
-                                "initiative.earlier-minutes",
-                                "initiative.milestone-brought-in",
-                                "initiative.standing-corrected")
-                        .retainedAs(DECISIONS, "initiative.milestone-brought-in")
-                        .files(PageFiles.of("/initiatives/{id}/arrival", FILES))
-                        .evidence(FILES));
+        return List.of(RecordType.of("arrival", "creation_arrival")
+                .parts("creation_arrival_milestone")
+                .readableBy(READERS)
+                .events(
+                        "initiative.arrival-confirmed",
+                        "initiative.arrival-refused",
+                        "initiative.brought-in",
+                        "initiative.confirmation-asked",
+                        "initiative.earlier-launch-corrected",
+                        "initiative.earlier-milestone-corrected",
+                        "initiative.earlier-milestone-open",
+                        "initiative.earlier-minutes",
+                        "initiative.milestone-brought-in",
+                        "initiative.standing-corrected")
+                .retainedAs(DECISIONS, "initiative.milestone-brought-in")
+                .files(PageFiles.of("/initiatives/{id}/arrival", FILES))
+                .evidence(FILES));
     }
 }

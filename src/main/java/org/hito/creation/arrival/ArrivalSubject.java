@@ -34,25 +34,25 @@ public record ArrivalSubject(Initiative initiative, @Nullable Arrival recorded) 
             this.arrivals = arrivals;
         }
 
-    @Override
-    public ArrivalSubject find(Target target) {
-        Initiative initiative = access.visible(target.id("problem.initiative-not-found"));
-        return new ArrivalSubject(initiative, arrivals.of(initiative.id()).orElse(null));
-    }
+        @Override
+        public ArrivalSubject find(Target target) {
+            Initiative initiative = access.visible(target.id("problem.initiative-not-found"));
+            return new ArrivalSubject(initiative, arrivals.of(initiative.id()).orElse(null));
+        }
 
-    @Override
-    public String page(ArrivalSubject subject) {
-        return "/initiatives/" + subject.initiative().id() + "/arrival";
-    }
+        @Override
+        public String page(ArrivalSubject subject) {
+            return "/initiatives/" + subject.initiative().id() + "/arrival";
+        }
 
-    @Override
-    public String title(ArrivalSubject subject) {
-        return subject.initiative().name();
-    }
+        @Override
+        public String title(ArrivalSubject subject) {
+            return subject.initiative().name();
+        }
 
-    @Override
-    public UUID initiative(ArrivalSubject subject) {
-        return subject.initiative().id();
-    }
+        @Override
+        public UUID initiative(ArrivalSubject subject) {
+            return subject.initiative().id();
+        }
     }
 }

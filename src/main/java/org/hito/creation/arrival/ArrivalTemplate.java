@@ -34,7 +34,8 @@ public class ArrivalTemplate {
     public void write(OutputStream to) throws IOException {
         ObjectNode example = this.example.today();
         try (Workbook workbook = new Workbook(to, "Hito", "1.0")) {
-            List<SheetPart> parts = SheetPart.of(forms.form(BringInInitiativeStart.class, null).schema(), text("creation.arrival.sheet"));
+            List<SheetPart> parts = SheetPart.of(
+                    forms.form(BringInInitiativeStart.class, null).schema(), text("creation.arrival.sheet"));
             for (SheetPart part : parts) {
                 Worksheet sheet = workbook.newWorksheet(part.name());
                 headings(sheet, part.fields());

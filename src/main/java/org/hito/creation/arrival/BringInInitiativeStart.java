@@ -44,7 +44,8 @@ import tools.jackson.databind.node.ObjectNode;
         status = HttpStatus.CREATED,
         notice = "creation.arrival.done",
         back = "/initiatives")
-@CommandForm(title = "creation.arrival.bring",
+@CommandForm(
+        title = "creation.arrival.bring",
         lead = "creation.arrival.bring.lead",
         backLabel = "initiative.list.title",
         branching = true)
@@ -59,7 +60,15 @@ public class BringInInitiativeStart implements FormCommand<None, Initiative> {
     private final FormSubmission submission;
     private final KnownNames known;
 
-    BringInInitiativeStart(BringIn bringIn, DatesOfMilestones dates, AroundInitiative around, TeamOptions team, People people, JsonMapper json, FormSubmission submission, KnownNames known) {
+    BringInInitiativeStart(
+            BringIn bringIn,
+            DatesOfMilestones dates,
+            AroundInitiative around,
+            TeamOptions team,
+            People people,
+            JsonMapper json,
+            FormSubmission submission,
+            KnownNames known) {
         this.bringIn = bringIn;
         this.dates = dates;
         this.around = around;
@@ -72,7 +81,8 @@ public class BringInInitiativeStart implements FormCommand<None, Initiative> {
 
     @Override
     public Permission permission(None none) {
-        return Permission.granted().unless(!people.current().has(Role.DIRECTOR), () -> new NotAllowed("problem.not-a-director"));
+        return Permission.granted()
+                .unless(!people.current().has(Role.DIRECTOR), () -> new NotAllowed("problem.not-a-director"));
     }
 
     @Override

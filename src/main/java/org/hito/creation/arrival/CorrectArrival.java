@@ -42,9 +42,7 @@ import tools.jackson.databind.node.ObjectNode;
         summary = "Correct the phase and past milestones of an initiative that was brought in",
         page = "/initiatives/{id}/arrival/correction",
         operation = "arrival_correct")
-@CommandForm(title = "creation.arrival.correction",
-        lead = "creation.arrival.correction.lead",
-        branching = true)
+@CommandForm(title = "creation.arrival.correction", lead = "creation.arrival.correction.lead", branching = true)
 public class CorrectArrival implements FormCommand<ArrivalSubject, Arrival> {
 
     private static final String PHASE = "phase";
@@ -61,7 +59,18 @@ public class CorrectArrival implements FormCommand<ArrivalSubject, Arrival> {
     private final MessageSource texts;
     private final JsonMapper json;
 
-    CorrectArrival(ArrivalRegister arrivals, InitiativeAccess access, PlaceAnew place, ArrivalCorrections corrections, AskToConfirm ask, RoundsOfInitiative rounds, LifecycleTurn turn, PassedDays days, DatesOfMilestones dates, MessageSource texts, JsonMapper json) {
+    CorrectArrival(
+            ArrivalRegister arrivals,
+            InitiativeAccess access,
+            PlaceAnew place,
+            ArrivalCorrections corrections,
+            AskToConfirm ask,
+            RoundsOfInitiative rounds,
+            LifecycleTurn turn,
+            PassedDays days,
+            DatesOfMilestones dates,
+            MessageSource texts,
+            JsonMapper json) {
         this.arrivals = arrivals;
         this.access = access;
         this.place = place;
@@ -77,7 +86,8 @@ public class CorrectArrival implements FormCommand<ArrivalSubject, Arrival> {
 
     @Override
     public Permission permission(ArrivalSubject subject) {
-        return access.permission(subject.initiative(), TeamRole.DIRECTOR).unless(subject.recorded() == null, NotBroughtIn::new);
+        return access.permission(subject.initiative(), TeamRole.DIRECTOR)
+                .unless(subject.recorded() == null, NotBroughtIn::new);
     }
 
     @Override
@@ -122,7 +132,8 @@ public class CorrectArrival implements FormCommand<ArrivalSubject, Arrival> {
                                         && rounds.canBeTakenBack(arrival.item())),
                         () -> new StateMoved("problem.arrival-confirmed"))
                 .unless(
-                        arrival.passed().isEmpty() && !place.permission(initiative).isGranted(),
+                        arrival.passed().isEmpty()
+                                && !place.permission(initiative).isGranted(),
                         () -> new StateMoved("problem.arrival-nothing-passed"));
     }
 

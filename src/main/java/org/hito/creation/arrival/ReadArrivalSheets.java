@@ -51,7 +51,14 @@ public class ReadArrivalSheets {
     private final MessageSource texts;
     private final FormCommands forms;
 
-    ReadArrivalSheets(BringInInitiativeStart start, SheetReader reader, ArrivalExample example, ChoiceWords words, FormTextSource formTexts, MessageSource texts, FormCommands forms) {
+    ReadArrivalSheets(
+            BringInInitiativeStart start,
+            SheetReader reader,
+            ArrivalExample example,
+            ChoiceWords words,
+            FormTextSource formTexts,
+            MessageSource texts,
+            FormCommands forms) {
         this.start = start;
         this.reader = reader;
         this.example = example;

@@ -30,8 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
         page = "/initiatives/{id}/arrival/minutes",
         operation = "arrival_minutes",
         notice = "creation.arrival.minutes.done")
-@CommandForm(title = "creation.arrival.minutes",
-        lead = "creation.arrival.minutes.lead")
+@CommandForm(title = "creation.arrival.minutes", lead = "creation.arrival.minutes.lead")
 public class RecordMinutes implements FormCommand<ArrivalSubject, PassedMilestone> {
 
     private final ArrivalRegister arrivals;
@@ -40,7 +39,8 @@ public class RecordMinutes implements FormCommand<ArrivalSubject, PassedMileston
     private final MessageSource texts;
     private final JsonMapper json;
 
-    RecordMinutes(ArrivalRegister arrivals, InitiativeAccess access, Trail trail, MessageSource texts, JsonMapper json) {
+    RecordMinutes(
+            ArrivalRegister arrivals, InitiativeAccess access, Trail trail, MessageSource texts, JsonMapper json) {
         this.arrivals = arrivals;
         this.access = access;
         this.trail = trail;
@@ -53,7 +53,9 @@ public class RecordMinutes implements FormCommand<ArrivalSubject, PassedMileston
         Arrival arrival = subject.recorded();
         return access.permission(subject.initiative(), TeamRole.DIRECTOR)
                 .unless(arrival == null, NotBroughtIn::new)
-                .unless(arrival != null && arrival.passed().isEmpty(), () -> new StateMoved("problem.arrival-nothing-passed"));
+                .unless(
+                        arrival != null && arrival.passed().isEmpty(),
+                        () -> new StateMoved("problem.arrival-nothing-passed"));
     }
 
     @Override

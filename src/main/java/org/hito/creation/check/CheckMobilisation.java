@@ -39,8 +39,8 @@ public class CheckMobilisation {
         var kinds = ActorKindsPolicy.check(
                 register.of(initiative).stream().map(RegisteredActor::actor).toList());
         List<Reason> missing = kinds.reasons().stream().map(Reason::of).toList();
-        PhaseCheck actorKinds = new PhaseCheck(
-                PhaseCheck.Kind.ACTOR_KINDS, kinds.met(), missing, missing, "actor-kinds", List.of());
+        PhaseCheck actorKinds =
+                new PhaseCheck(PhaseCheck.Kind.ACTOR_KINDS, kinds.met(), missing, missing, "actor-kinds", List.of());
         checks.keep(initiative, Phase.MOBILISATION, round, actorKinds, Map.of("missing", kinds.missing()));
 
         JsonNode assessment = entries.newest(initiative, "assess-environment")

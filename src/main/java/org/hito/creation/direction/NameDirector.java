@@ -37,9 +37,7 @@ import org.springframework.ui.Model;
         api = "POST /api/initiatives/{id}/direction",
         operation = "direction_name",
         may = "name")
-@CommandForm(title = "creation.direction.new",
-        lead = "creation.direction.new.lead",
-        branching = true)
+@CommandForm(title = "creation.direction.new", lead = "creation.direction.new.lead", branching = true)
 public class NameDirector implements FormCommand<DirectedInitiative, DirectedInitiative> {
 
     private final Naming naming;
@@ -49,7 +47,13 @@ public class NameDirector implements FormCommand<DirectedInitiative, DirectedIni
     private final CommunityCalendar calendar;
     private final MessageSource messages;
 
-    NameDirector(Naming naming, SeatsInTheWay seats, HandOver handOver, People people, CommunityCalendar calendar, MessageSource messages) {
+    NameDirector(
+            Naming naming,
+            SeatsInTheWay seats,
+            HandOver handOver,
+            People people,
+            CommunityCalendar calendar,
+            MessageSource messages) {
         this.naming = naming;
         this.seats = seats;
         this.handOver = handOver;
@@ -97,7 +101,8 @@ public class NameDirector implements FormCommand<DirectedInitiative, DirectedIni
 
     @Override
     public StartFormPage.Around layout(StartFormPage.Around standard, DirectedInitiative subject, Model model) {
-        return standard.warning(data -> warnings(subject.initiative(), data.path("person").asString("")));
+        return standard.warning(
+                data -> warnings(subject.initiative(), data.path("person").asString("")));
     }
 
     @Override

@@ -83,7 +83,8 @@ class CorrectRegistration {
     }
 
     Permission permission(Initiative initiative) {
-        return access.permission(initiative, TeamRole.DIRECTOR).and(BeforeSubmission.permission(initiative, Phase.MOBILISATION));
+        return access.permission(initiative, TeamRole.DIRECTOR)
+                .and(BeforeSubmission.permission(initiative, Phase.MOBILISATION));
     }
 
     TaskForms.Handed handed(Initiative initiative) {

@@ -50,7 +50,8 @@ public class Corrections {
     }
 
     private DossierView.Section offered(DossierView.Section section, Permission permission) {
-        return permission.denial()
+        return permission
+                .denial()
                 .map(it -> it instanceof NotAllowed ? section : section.fixed(said(it)))
                 .orElseGet(section::correctable);
     }

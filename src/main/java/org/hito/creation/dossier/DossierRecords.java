@@ -27,8 +27,7 @@ class DossierRecords implements RecordDeclaration {
     private static final PagePath ROUND = new PagePath("/rounds/{id}");
     private static final String DOSSIER = "dossier";
 
-    private static final String ANSWERS =
-            "SELECT data FROM inbox_entry WHERE initiative = CAST(:id AS uuid)";
+    private static final String ANSWERS = "SELECT data FROM inbox_entry WHERE initiative = CAST(:id AS uuid)";
 
     /** The current answers of the requested phase, and its dossiers as they were submitted. */
     private static final String OF_PHASE =
@@ -53,17 +52,16 @@ class DossierRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("dossier", "creation_dossier")
-                        .retainedAs(DECISIONS)
-                        .files(PageFiles.onPage("/initiatives/{id}/dossier", OF_PHASE))
-                        .files(PageFiles.onPage("/initiatives/{id}/dossier/print", OF_PHASE))
-                        .files(PageFiles.onPage("/initiatives/{id}/dossier/{form}/correction", ANSWERS + " AND form = :form"))
-                        .files(PageFiles.onPage("/initiatives/{id}/map", ANSWERS + " AND form = 'map-cluster'"))
-                        .files(PageFiles.places(PLACES))
-                        .shownOn(PageContent.attached("/rounds/{id}", "dossier"))
-                        .shownOn(PageContent.attached("/opinions/{id}", "dossier"))
-                        .shownOn(this::summary));
+        return List.of(RecordType.of("dossier", "creation_dossier")
+                .retainedAs(DECISIONS)
+                .files(PageFiles.onPage("/initiatives/{id}/dossier", OF_PHASE))
+                .files(PageFiles.onPage("/initiatives/{id}/dossier/print", OF_PHASE))
+                .files(PageFiles.onPage("/initiatives/{id}/dossier/{form}/correction", ANSWERS + " AND form = :form"))
+                .files(PageFiles.onPage("/initiatives/{id}/map", ANSWERS + " AND form = 'map-cluster'"))
+                .files(PageFiles.places(PLACES))
+                .shownOn(PageContent.attached("/rounds/{id}", "dossier"))
+                .shownOn(PageContent.attached("/opinions/{id}", "dossier"))
+                .shownOn(this::summary));
     }
 
     private record Voted(UUID initiative, Phase phase) {}

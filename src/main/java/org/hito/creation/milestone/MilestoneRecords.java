@@ -61,25 +61,24 @@ class MilestoneRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("milestone", "initiative_milestone")
-                        .parts("creation_remark")
-                        .readableBy(READERS)
-                        .events(
-                                "initiative.milestone-decided",
-                                "initiative.milestone-reopened",
-                                "initiative.milestone-submitted",
-                                "initiative.remarks-answered")
-                        .processes(READERS, "milestone-reopening")
-                        .retainedAs(
-                                DECISIONS,
-                                "creation_remark",
-                                "initiative.milestone-decided",
-                                "initiative.milestone-reopened",
-                                "initiative.milestone-submitted")
-                        .shownOn(PageContent.initiative("/initiatives/{id}/plan", "milestone"))
-                        .shownOn(PageContent.list("/initiatives", "milestone"))
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("milestone", "initiative_milestone")
+                .parts("creation_remark")
+                .readableBy(READERS)
+                .events(
+                        "initiative.milestone-decided",
+                        "initiative.milestone-reopened",
+                        "initiative.milestone-submitted",
+                        "initiative.remarks-answered")
+                .processes(READERS, "milestone-reopening")
+                .retainedAs(
+                        DECISIONS,
+                        "creation_remark",
+                        "initiative.milestone-decided",
+                        "initiative.milestone-reopened",
+                        "initiative.milestone-submitted")
+                .shownOn(PageContent.initiative("/initiatives/{id}/plan", "milestone"))
+                .shownOn(PageContent.list("/initiatives", "milestone"))
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

@@ -19,7 +19,8 @@ public class LifecycleTurn {
     private final Processes processes;
     private final ApplicationEventPublisher events;
 
-    LifecycleTurn(RoundsOfInitiative rounds, Initiatives initiatives, Processes processes, ApplicationEventPublisher events) {
+    LifecycleTurn(
+            RoundsOfInitiative rounds, Initiatives initiatives, Processes processes, ApplicationEventPublisher events) {
         this.rounds = rounds;
         this.initiatives = initiatives;
         this.processes = processes;

@@ -47,31 +47,30 @@ class PhaseRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.withoutTable("phase")
-                        .readableBy(READERS)
-                        .events(
-                                "initiative.check-met",
-                                "initiative.check-not-met",
-                                "initiative.closed",
-                                "initiative.delayed",
-                                "initiative.given-time-back",
-                                "initiative.held",
-                                "initiative.launched",
-                                "initiative.operating",
-                                "initiative.phase-entered",
-                                "initiative.phase-left",
-                                "initiative.replanned",
-                                "initiative.resumed",
-                                "initiative.withdrawn")
-                        .processes(
-                                READERS,
-                                "initiative-lifecycle",
-                                "phase-mobilisation",
-                                "phase-strategy",
-                                "phase-structuring",
-                                "phase-implementation")
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.withoutTable("phase")
+                .readableBy(READERS)
+                .events(
+                        "initiative.check-met",
+                        "initiative.check-not-met",
+                        "initiative.closed",
+                        "initiative.delayed",
+                        "initiative.given-time-back",
+                        "initiative.held",
+                        "initiative.launched",
+                        "initiative.operating",
+                        "initiative.phase-entered",
+                        "initiative.phase-left",
+                        "initiative.replanned",
+                        "initiative.resumed",
+                        "initiative.withdrawn")
+                .processes(
+                        READERS,
+                        "initiative-lifecycle",
+                        "phase-mobilisation",
+                        "phase-strategy",
+                        "phase-structuring",
+                        "phase-implementation")
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

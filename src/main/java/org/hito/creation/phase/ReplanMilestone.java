@@ -57,7 +57,18 @@ public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None>
     private final Clock clock;
     private final InputChecks checks;
 
-    ReplanMilestone(InitiativeAccess access, Initiatives initiatives, PlannedDates plannedDates, DatesOfMilestones dates, PlanChanges changes, Notices notices, WorkingDays calendar, CurrentActor currentActor, Trail trail, Clock clock, InputChecks checks) {
+    ReplanMilestone(
+            InitiativeAccess access,
+            Initiatives initiatives,
+            PlannedDates plannedDates,
+            DatesOfMilestones dates,
+            PlanChanges changes,
+            Notices notices,
+            WorkingDays calendar,
+            CurrentActor currentActor,
+            Trail trail,
+            Clock clock,
+            InputChecks checks) {
         this.access = access;
         this.initiatives = initiatives;
         this.plannedDates = plannedDates;

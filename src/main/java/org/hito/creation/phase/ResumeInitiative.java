@@ -44,7 +44,15 @@ public class ResumeInitiative implements InputCommand<Initiative, SentAct, None>
     private final Clock clock;
     private final InitiativeAccess access;
 
-    ResumeInitiative(LifecycleTurn turn, Initiatives initiatives, Holds holds, ReplanMilestone replan, SuspendWork work, Trail trail, Clock clock, InitiativeAccess access) {
+    ResumeInitiative(
+            LifecycleTurn turn,
+            Initiatives initiatives,
+            Holds holds,
+            ReplanMilestone replan,
+            SuspendWork work,
+            Trail trail,
+            Clock clock,
+            InitiativeAccess access) {
         this.turn = turn;
         this.initiatives = initiatives;
         this.holds = holds;
@@ -62,7 +70,8 @@ public class ResumeInitiative implements InputCommand<Initiative, SentAct, None>
 
     @Override
     public Permission precondition(Initiative initiative) {
-        return Permission.granted().unless(initiative.status() != InitiativeStatus.ON_HOLD, () -> new StateMoved("problem.not-on-hold"));
+        return Permission.granted()
+                .unless(initiative.status() != InitiativeStatus.ON_HOLD, () -> new StateMoved("problem.not-on-hold"));
     }
 
     @Override

@@ -18,4 +18,5 @@ public record SentPlan(
         @Schema(format = "date") @Nullable String planned,
         @Nullable String grounds,
         @Nullable Boolean following,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {}

@@ -35,7 +35,8 @@ public class WithdrawInitiative implements InputCommand<Initiative, SentAct, Non
     private final Clock clock;
     private final InitiativeAccess access;
 
-    WithdrawInitiative(LifecycleTurn turn, Holds holds, PhaseEnds ends, Trail trail, Clock clock, InitiativeAccess access) {
+    WithdrawInitiative(
+            LifecycleTurn turn, Holds holds, PhaseEnds ends, Trail trail, Clock clock, InitiativeAccess access) {
         this.turn = turn;
         this.holds = holds;
         this.ends = ends;
@@ -51,7 +52,8 @@ public class WithdrawInitiative implements InputCommand<Initiative, SentAct, Non
 
     @Override
     public Permission precondition(Initiative initiative) {
-        return Permission.granted().unless(!initiative.status().open(), () -> new StateMoved("problem.initiative-is.CLOSED"));
+        return Permission.granted()
+                .unless(!initiative.status().open(), () -> new StateMoved("problem.initiative-is.CLOSED"));
     }
 
     @Override

@@ -43,12 +43,15 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "initiative_register",
         status = HttpStatus.CREATED,
         notice = "creation.register.done")
-@CommandForm(title = "creation.register.title",
+@CommandForm(
+        title = "creation.register.title",
         lead = "creation.register.lead",
         button = "creation.register.do",
         backLabel = "initiative.list.title",
         branching = true)
-public class RegisterInitiativeStart implements FormCommand<RegisterInitiativeStart.Origin, Initiative>, SubjectLoader<RegisterInitiativeStart.Origin> {
+public class RegisterInitiativeStart
+        implements FormCommand<RegisterInitiativeStart.Origin, Initiative>,
+                SubjectLoader<RegisterInitiativeStart.Origin> {
 
     /** @param demo whether the new initiative belongs to the demonstration */
     public record Origin(boolean demo) {}
@@ -65,7 +68,15 @@ public class RegisterInitiativeStart implements FormCommand<RegisterInitiativeSt
     private final WorkingDays workingDays;
     private final JsonMapper json;
 
-    RegisterInitiativeStart(RegisterInitiative registerInitiative, DatesOfMilestones dates, TeamOptions team, AroundInitiative around, People people, CommunityCalendar calendar, WorkingDays workingDays, JsonMapper json) {
+    RegisterInitiativeStart(
+            RegisterInitiative registerInitiative,
+            DatesOfMilestones dates,
+            TeamOptions team,
+            AroundInitiative around,
+            People people,
+            CommunityCalendar calendar,
+            WorkingDays workingDays,
+            JsonMapper json) {
         this.registerInitiative = registerInitiative;
         this.dates = dates;
         this.team = team;
@@ -93,7 +104,8 @@ public class RegisterInitiativeStart implements FormCommand<RegisterInitiativeSt
 
     @Override
     public Permission permission(Origin origin) {
-        return Permission.granted().unless(!people.current().has(Role.DIRECTOR), () -> new NotAllowed("problem.not-a-director"));
+        return Permission.granted()
+                .unless(!people.current().has(Role.DIRECTOR), () -> new NotAllowed("problem.not-a-director"));
     }
 
     @Override

@@ -37,7 +37,8 @@ public class MoneyStands {
      *
      * @param form that told them
      */
-    public Permission permission(UUID initiative, String form, Collection<Promised> before, Collection<Promised> after) {
+    public Permission permission(
+            UUID initiative, String form, Collection<Promised> before, Collection<Promised> after) {
         List<Promised> changed =
                 before.stream().filter(it -> !after.contains(it)).toList();
         if (changed.isEmpty()) {

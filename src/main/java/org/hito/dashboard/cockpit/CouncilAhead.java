@@ -102,7 +102,19 @@ public class CouncilAhead {
     private final ComingThings things;
     private final Commands commands;
 
-    CouncilAhead(InitiativeList list, Team team, CurrentActor currentActor, Initiatives initiatives, Bodies bodies, NextSessions sessions, SessionAccess sessionAccess, RoundList rounds, AgendaItems items, ProposeForAgenda propose, ComingThings things, Commands commands) {
+    CouncilAhead(
+            InitiativeList list,
+            Team team,
+            CurrentActor currentActor,
+            Initiatives initiatives,
+            Bodies bodies,
+            NextSessions sessions,
+            SessionAccess sessionAccess,
+            RoundList rounds,
+            AgendaItems items,
+            ProposeForAgenda propose,
+            ComingThings things,
+            Commands commands) {
         this.list = list;
         this.team = team;
         this.currentActor = currentActor;
@@ -190,7 +202,10 @@ public class CouncilAhead {
                         voting ? "/rounds/" + open.get(item.id()) : "/initiatives/" + initiative,
                         standing.proposed().get(item.id()),
                         commands.permits(ProposeForAgenda.class, new ProposeForAgenda.Candidate(item, standing)),
-                        commands.permits(WithdrawProposal.class, new WithdrawProposal.Proposed(item, standing.proposed().get(item.id()))),
+                        commands.permits(
+                                WithdrawProposal.class,
+                                new WithdrawProposal.Proposed(
+                                        item, standing.proposed().get(item.id()))),
                         voting));
             }
         }

@@ -33,7 +33,8 @@ import org.springframework.stereotype.Component;
 public class ChangesSince {
 
     private static final String INITIATIVES = "initiatives";
-    private static final Pattern PATH = Pattern.compile("/(?<collection>[a-z-]+)(?:/(?<id>[^/]+)(?:/(?<part>[^/]+).*)?)?");
+    private static final Pattern PATH =
+            Pattern.compile("/(?<collection>[a-z-]+)(?:/(?<id>[^/]+)(?:/(?<part>[^/]+).*)?)?");
     private static final Set<Sight> READ_HISTORY = EnumSet.of(Sight.AUDIT, Sight.TEAM, Sight.BODY);
 
     private final RecordTypes types;
@@ -79,7 +80,9 @@ public class ChangesSince {
         Optional<UUID> id = Optional.ofNullable(path.group("id")).flatMap(Ids::find);
         if (!ofInitiative && people.current().has(Role.AUDITOR)) {
             String search = "/audit/search?"
-                    + type.first(AuditSearchKind.class).map(it -> "kind=" + it.kind() + "&").orElse("");
+                    + type.first(AuditSearchKind.class)
+                            .map(it -> "kind=" + it.kind() + "&")
+                            .orElse("");
             return path.group("id") == null
                     ? search + "from=" + from
                     : id.map(it -> search + "about=" + it + "&from=" + from).orElse(null);
@@ -89,7 +92,8 @@ public class ChangesSince {
         return id.flatMap(it -> records.initiative(type, it))
                 .flatMap(initiatives::find)
                 .filter(it -> READ_HISTORY.contains(access.sight(it)))
-                .map(it -> ownHistory(type, id.orElseThrow(), it).orElseGet(() -> historyOf(it, shown)) + "since=" + from)
+                .map(it ->
+                        ownHistory(type, id.orElseThrow(), it).orElseGet(() -> historyOf(it, shown)) + "since=" + from)
                 .orElse(null);
     }
 

@@ -13,7 +13,8 @@ class MarketStepRecords implements RecordDeclaration {
 
     static final String RECORDED = "business.market-step";
 
-    static final RecordType<MarketStep> TYPE = RecordType.simple("market-step", "business_market_step", MarketStep::initiative)
+    static final RecordType<MarketStep> TYPE = RecordType.simple(
+                    "market-step", "business_market_step", MarketStep::initiative)
             .readableBy(ReadRule.TEAM)
             .listedOn("/initiatives/{id}/markets")
             .events(RECORDED)
@@ -21,7 +22,10 @@ class MarketStepRecords implements RecordDeclaration {
             .audited("day", "reached_on", MarketStep::reachedOn)
             .audited("shown", "evidence", MarketStep::evidence)
             .loggedAs("shown", "evidence")
-            .audited("helped", "help_name", it -> it.help() == null ? null : it.help().name())
+            .audited(
+                    "helped",
+                    "help_name",
+                    it -> it.help() == null ? null : it.help().name())
             .recordedBy("person")
             .auditedOrganisation("organisation", "organisation", it -> it.firm().id())
             .audited("country", "market", MarketStep::market)

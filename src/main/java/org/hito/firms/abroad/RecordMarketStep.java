@@ -36,7 +36,15 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Records how far a firm has come in a foreign market, and what helped it. */
-@CommandRoute(name = "record-market-step", summary = "Record a firm's progress in a foreign market", page = "/initiatives/{id}/markets/new", operation = "market_record", notice = "business.abroad.recorded", api = "POST /api/initiatives/{id}/markets", status = HttpStatus.CREATED, back = "/initiatives/{id}/markets")
+@CommandRoute(
+        name = "record-market-step",
+        summary = "Record a firm's progress in a foreign market",
+        page = "/initiatives/{id}/markets/new",
+        operation = "market_record",
+        notice = "business.abroad.recorded",
+        api = "POST /api/initiatives/{id}/markets",
+        status = HttpStatus.CREATED,
+        back = "/initiatives/{id}/markets")
 @CommandForm(title = "business.abroad.record")
 public class RecordMarketStep implements FormCommand<Initiative, MarketStep> {
 
@@ -58,7 +66,18 @@ public class RecordMarketStep implements FormCommand<Initiative, MarketStep> {
     private final JsonMapper json;
     private final Clock clock;
 
-    RecordMarketStep(MarketStepTable table, Participation participation, ObjectProvider<WhatHelped> helped, Organisations organisations, TeamAccess team, Trail trail, CurrentActor currentActor, CommunityCalendar calendar, MessageSource texts, JsonMapper json, Clock clock) {
+    RecordMarketStep(
+            MarketStepTable table,
+            Participation participation,
+            ObjectProvider<WhatHelped> helped,
+            Organisations organisations,
+            TeamAccess team,
+            Trail trail,
+            CurrentActor currentActor,
+            CommunityCalendar calendar,
+            MessageSource texts,
+            JsonMapper json,
+            Clock clock) {
         this.table = table;
         this.participation = participation;
         this.helped = helped;
@@ -83,7 +102,8 @@ public class RecordMarketStep implements FormCommand<Initiative, MarketStep> {
         if (firms.isEmpty()) {
             throw new StateMoved("problem.no-firm-abroad");
         }
-        ObjectNode data = json.createObjectNode().put("reachedOn", calendar.today().toString());
+        ObjectNode data =
+                json.createObjectNode().put("reachedOn", calendar.today().toString());
         return new FormPrefill(data, Map.of("firms", firms, "markets", markets(), "helped", helped(initiative.id())));
     }
 
@@ -116,7 +136,8 @@ public class RecordMarketStep implements FormCommand<Initiative, MarketStep> {
     public MarketStep execute(Initiative subject, FormInput input) {
         UUID initiative = subject.id();
         participation.mustTakePart(initiative, Stream.of(input.raw().path(FIRM).asString("")));
-        RecordMarketStepForm form = input.validate(RecordMarketStepForm.class, answers -> answers.notAhead("reachedOn", calendar));
+        RecordMarketStepForm form =
+                input.validate(RecordMarketStepForm.class, answers -> answers.notAhead("reachedOn", calendar));
         UUID firm = UUID.fromString(form.firm());
         MarketStep made = new MarketStep(
                 UUID.randomUUID(),

@@ -19,16 +19,15 @@ class AnchorRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("anchor", "business_anchor")
-                        .parts("business_pull")
-                        .readableBy(TEAM)
-                        .events("business.anchor-changed", "business.anchor-ended", "business.anchor-named")
-                        .ownedBy("initiative")
-                        .referencesOrganisation("organisation", "business_pull.organisation")
-                        .page("/anchors/{id}")
-                        .listedOn("/initiatives/{id}/anchors")
-                        .titledByNameOf("organisation", "organisation")
-                        .linkedBy("anchor", 140, anchors::versions));
+        return List.of(RecordType.of("anchor", "business_anchor")
+                .parts("business_pull")
+                .readableBy(TEAM)
+                .events("business.anchor-changed", "business.anchor-ended", "business.anchor-named")
+                .ownedBy("initiative")
+                .referencesOrganisation("organisation", "business_pull.organisation")
+                .page("/anchors/{id}")
+                .listedOn("/initiatives/{id}/anchors")
+                .titledByNameOf("organisation", "organisation")
+                .linkedBy("anchor", 140, anchors::versions));
     }
 }

@@ -45,7 +45,15 @@ class AnchorVersions {
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    AnchorVersions(AnchorTable table, AnchorFirms anchors, ActorRegister register, Participation participation, Organisations organisations, Trail trail, CurrentActor currentActor, Clock clock) {
+    AnchorVersions(
+            AnchorTable table,
+            AnchorFirms anchors,
+            ActorRegister register,
+            Participation participation,
+            Organisations organisations,
+            Trail trail,
+            CurrentActor currentActor,
+            Clock clock) {
         this.table = table;
         this.anchors = anchors;
         this.register = register;

@@ -69,7 +69,8 @@ public class NameAnchor implements FormCommand<Initiative, AnchorFirm> {
         List<RegisteredActor> pulled = firms.stream()
                 .sorted(Comparator.comparing(it -> it.organisation().equals(first)))
                 .toList();
-        return new FormPrefill(null, Map.of("anchors", AnchorVersions.options(free), "firms", AnchorVersions.options(pulled)));
+        return new FormPrefill(
+                null, Map.of("anchors", AnchorVersions.options(free), "firms", AnchorVersions.options(pulled)));
     }
 
     @Override

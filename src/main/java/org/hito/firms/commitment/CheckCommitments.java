@@ -48,7 +48,15 @@ public class CheckCommitments implements FormCommand<FollowedCommitment, None> {
     private final JsonMapper json;
     private final Clock clock;
 
-    CheckCommitments(Commitments commitments, CommitmentTable table, CommitmentChecks checks, TeamAccess team, Trail trail, CurrentActor currentActor, JsonMapper json, Clock clock) {
+    CheckCommitments(
+            Commitments commitments,
+            CommitmentTable table,
+            CommitmentChecks checks,
+            TeamAccess team,
+            Trail trail,
+            CurrentActor currentActor,
+            JsonMapper json,
+            Clock clock) {
         this.commitments = commitments;
         this.table = table;
         this.checks = checks;
@@ -71,7 +79,8 @@ public class CheckCommitments implements FormCommand<FollowedCommitment, None> {
 
     @Override
     public None execute(FollowedCommitment commitment, FormInput input) {
-        CheckCommitmentsForm.Row row = input.validate(CheckCommitmentsForm.class).commitments().get(0);
+        CheckCommitmentsForm.Row row =
+                input.validate(CheckCommitmentsForm.class).commitments().get(0);
         if (!unchanged(commitment.result(), row)) {
             keep(commitment, row);
         }

@@ -51,38 +51,51 @@ class CommitmentRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("commitment", "actor_commitment")
-                        .parts("business_commitment_result")
-                        .readableBy(READERS)
-                        .events(
-                                "actor.commitment-dropped",
-                                "actor.commitment-recorded",
-                                "business.commitment-kept",
-                                "business.commitment-not-kept",
-                                "business.commitment-partly-kept")
-                        .processes(READERS, "commitment-check")
-                        .page("/commitments/{id}")
-                        .titledByNameOf("actor", "actor")
-                        .otherLinks(this::links)
-                        .shownOn(PageContent.compared("/initiatives/{id}/commitments", """
+        return List.of(RecordType.of("commitment", "actor_commitment")
+                .parts("business_commitment_result")
+                .readableBy(READERS)
+                .events(
+                        "actor.commitment-dropped",
+                        "actor.commitment-recorded",
+                        "business.commitment-kept",
+                        "business.commitment-not-kept",
+                        "business.commitment-partly-kept")
+                .processes(READERS, "commitment-check")
+                .page("/commitments/{id}")
+                .titledByNameOf("actor", "actor")
+                .otherLinks(this::links)
+                .shownOn(PageContent.compared(
+                        "/initiatives/{id}/commitments",
+                        """
                                 SELECT 'initiative:' || a.initiative, a.organisation::text
                                 FROM actor_commitment c JOIN actor a ON a.id = c.actor WHERE c.initiative = :id
-                                """, "organisation"))
-                        .comparedBy(this::comparisons));
+                                """,
+                        "organisation"))
+                .comparedBy(this::comparisons));
     }
 
     /** A result links to its commitment, and to the earlier result that it corrects. Both are open to whoever reads the entry. */
     private List<Link> links(HistoryEntry entry) {
         AuditStream stream = new AuditStream(entry.stream());
         Optional<UUID> commitment = EntryLinks.id(entry, COMMITMENT);
-        if (!KEPT.containsKey(entry.event()) || commitment.isEmpty() || stream.initiative().isEmpty()) {
+        if (!KEPT.containsKey(entry.event())
+                || commitment.isEmpty()
+                || stream.initiative().isEmpty()) {
             return List.of();
         }
         String id = commitment.get().toString();
         String initiative = "/initiatives/" + stream.initiative().get();
-        List<Link> links = new ArrayList<>(List.of(new Link("commitments", initiative + "/commitments#commitment-" + id)));
-        history.about(stream, Map.of(id, COMMITMENT), true, Cursor.of(entry.seq()).encoded(), 1).items().stream()
+        List<Link> links =
+                new ArrayList<>(List.of(new Link("commitments", initiative + "/commitments#commitment-" + id)));
+        history
+                .about(
+                        stream,
+                        Map.of(id, COMMITMENT),
+                        true,
+                        Cursor.of(entry.seq()).encoded(),
+                        1)
+                .items()
+                .stream()
                 .filter(it -> KEPT.containsKey(it.event()))
                 .forEach(it -> links.add(new Link("corrected", initiative + "/history/" + it.seq())));
         return links;

@@ -30,12 +30,7 @@ public class AgreeContact implements FormCommand<Encounter, AgreedContact> {
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    AgreeContact(
-            EncounterFirms firms,
-            DealTable table,
-            DealTrail trail,
-            CurrentActor currentActor,
-            Clock clock) {
+    AgreeContact(EncounterFirms firms, DealTable table, DealTrail trail, CurrentActor currentActor, Clock clock) {
         this.firms = firms;
         this.table = table;
         this.trail = trail;

@@ -29,11 +29,7 @@ public class CorrectContact extends CorrectResult<AgreedContact, CorrectContactF
     private final JsonMapper json;
 
     CorrectContact(
-            Encounters encounters,
-            EncounterChanges changes,
-            EncounterFirms firms,
-            DealTable table,
-            JsonMapper json) {
+            Encounters encounters, EncounterChanges changes, EncounterFirms firms, DealTable table, JsonMapper json) {
         super(About.CONTACT, CorrectContactForm.class, encounters, changes, firms, table);
         this.json = json;
     }

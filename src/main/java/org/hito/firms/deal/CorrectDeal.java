@@ -33,11 +33,7 @@ public class CorrectDeal extends CorrectResult<Deal, CorrectDealForm> {
     private final JsonMapper json;
 
     CorrectDeal(
-            Encounters encounters,
-            EncounterChanges changes,
-            EncounterFirms firms,
-            DealTable table,
-            JsonMapper json) {
+            Encounters encounters, EncounterChanges changes, EncounterFirms firms, DealTable table, JsonMapper json) {
         super(About.DEAL, CorrectDealForm.class, encounters, changes, firms, table);
         this.json = json;
     }

@@ -50,7 +50,6 @@ public abstract class CorrectResult<T, F extends CorrectResult.Correction>
     final DealTable table;
 
     CorrectResult(
-            
             About about,
             Class<F> type,
             Encounters encounters,

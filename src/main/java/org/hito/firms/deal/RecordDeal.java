@@ -65,7 +65,8 @@ public class RecordDeal implements FormCommand<Encounter, Deal> {
 
     @Override
     public Deal execute(Encounter encounter, FormInput input) {
-        RecordDealForm form = input.validate(RecordDealForm.class, answers -> answers.notBefore("day", encounter.firstDay()));
+        RecordDealForm form =
+                input.validate(RecordDealForm.class, answers -> answers.notBefore("day", encounter.firstDay()));
         input.reject(firms.withItself(encounter, form.seller(), "buyer", form.buyer()));
         Deal made = new Deal(
                 UUID.randomUUID(),

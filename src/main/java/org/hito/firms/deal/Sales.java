@@ -48,7 +48,18 @@ public class Sales implements FirmAsk {
     private final MessageSource messages;
     private final Clock clock;
 
-    Sales(DealTable table, Encounters encounters, FollowUp followUp, AskFirm ask, DealTrail trail, CurrentActor currentActor, CommunityCalendar calendar, Amounts amounts, Moments moments, MessageSource messages, Clock clock) {
+    Sales(
+            DealTable table,
+            Encounters encounters,
+            FollowUp followUp,
+            AskFirm ask,
+            DealTrail trail,
+            CurrentActor currentActor,
+            CommunityCalendar calendar,
+            Amounts amounts,
+            Moments moments,
+            MessageSource messages,
+            Clock clock) {
         this.table = table;
         this.encounters = encounters;
         this.followUp = followUp;

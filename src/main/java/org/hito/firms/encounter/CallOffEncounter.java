@@ -29,7 +29,12 @@ public class CallOffEncounter implements FormCommand<Encounter, None> {
     private final CommunityCalendar calendar;
     private final Moments moments;
 
-    CallOffEncounter(ConcludeEncounter conclude, Processes processes, TeamAccess team, CommunityCalendar calendar, Moments moments) {
+    CallOffEncounter(
+            ConcludeEncounter conclude,
+            Processes processes,
+            TeamAccess team,
+            CommunityCalendar calendar,
+            Moments moments) {
         this.conclude = conclude;
         this.processes = processes;
         this.team = team;

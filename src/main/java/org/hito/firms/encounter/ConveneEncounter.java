@@ -49,7 +49,16 @@ public class ConveneEncounter implements FormCommand<Initiative, Encounter> {
     private final CommunityCalendar calendar;
     private final Clock clock;
 
-    ConveneEncounter(EncounterTable table, GuestTable guests, RecordNeed register, TeamAccess team, Processes processes, EncounterTrail trail, CurrentActor currentActor, CommunityCalendar calendar, Clock clock) {
+    ConveneEncounter(
+            EncounterTable table,
+            GuestTable guests,
+            RecordNeed register,
+            TeamAccess team,
+            Processes processes,
+            EncounterTrail trail,
+            CurrentActor currentActor,
+            CommunityCalendar calendar,
+            Clock clock) {
         this.table = table;
         this.guests = guests;
         this.register = register;

@@ -51,29 +51,28 @@ class EncounterRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("encounter", "encounter")
-                        .parts("encounter_guest", "encounter_meeting")
-                        .readableBy(TEAM)
-                        .events(
-                                "business.encounter-called-off",
-                                "business.encounter-changed",
-                                "business.encounter-concluded",
-                                "business.encounter-convened",
-                                "business.firms-invited",
-                                "business.guest-taken-off",
-                                "business.guests-seen",
-                                "business.invitation-accepted",
-                                "business.invitation-declined",
-                                "business.meetings-planned")
-                        .processes(TEAM, "encounter")
-                        .ownedBy("initiative")
-                        .keepsOrganisation("encounter_guest.firm", "encounter_meeting.one", "encounter_meeting.other")
-                        .page("/encounters/{id}")
-                        .listedOn("/initiatives/{id}/encounters")
-                        .titledBy("name")
-                        .linkedBy("encounter", 120, encounters::get)
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("encounter", "encounter")
+                .parts("encounter_guest", "encounter_meeting")
+                .readableBy(TEAM)
+                .events(
+                        "business.encounter-called-off",
+                        "business.encounter-changed",
+                        "business.encounter-concluded",
+                        "business.encounter-convened",
+                        "business.firms-invited",
+                        "business.guest-taken-off",
+                        "business.guests-seen",
+                        "business.invitation-accepted",
+                        "business.invitation-declined",
+                        "business.meetings-planned")
+                .processes(TEAM, "encounter")
+                .ownedBy("initiative")
+                .keepsOrganisation("encounter_guest.firm", "encounter_meeting.one", "encounter_meeting.other")
+                .page("/encounters/{id}")
+                .listedOn("/initiatives/{id}/encounters")
+                .titledBy("name")
+                .linkedBy("encounter", 120, encounters::get)
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

@@ -33,7 +33,16 @@ public class Encounters implements SubjectLoader<Encounter> {
     private final Moments moments;
     private final Past past;
 
-    Encounters(EncounterTable table, GuestTable guests, MeetingTable meetings, Initiatives initiatives, InitiativeAccess access, CurrentActor currentActor, CommunityCalendar calendar, Moments moments, Past past) {
+    Encounters(
+            EncounterTable table,
+            GuestTable guests,
+            MeetingTable meetings,
+            Initiatives initiatives,
+            InitiativeAccess access,
+            CurrentActor currentActor,
+            CommunityCalendar calendar,
+            Moments moments,
+            Past past) {
         this.table = table;
         this.guests = guests;
         this.meetings = meetings;

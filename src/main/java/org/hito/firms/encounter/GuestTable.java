@@ -30,7 +30,8 @@ class GuestTable {
             " ORDER BY g.encounter, f.id, g.came DESC NULLS LAST, g.answered_at DESC NULLS LAST";
 
     /** Under whatever name it was written. */
-    private static final String FIRM = "firm IN (SELECT id FROM organisation_view WHERE id = :firm OR merged_into = :firm)";
+    private static final String FIRM =
+            "firm IN (SELECT id FROM organisation_view WHERE id = :firm OR merged_into = :firm)";
 
     private final JdbcClient jdbc;
 

@@ -41,7 +41,17 @@ public class Invitations implements FirmAsk {
     private final JsonMapper json;
     private final Clock clock;
 
-    Invitations(EncounterTable table, GuestTable guests, MeetingTable meetings, EncounterChanges changes, EncounterDeadlines deadlines, EncounterWords words, EncounterTrail trail, CommunityCalendar calendar, JsonMapper json, Clock clock) {
+    Invitations(
+            EncounterTable table,
+            GuestTable guests,
+            MeetingTable meetings,
+            EncounterChanges changes,
+            EncounterDeadlines deadlines,
+            EncounterWords words,
+            EncounterTrail trail,
+            CommunityCalendar calendar,
+            JsonMapper json,
+            Clock clock) {
         this.table = table;
         this.guests = guests;
         this.meetings = meetings;
@@ -197,9 +207,7 @@ public class Invitations implements FirmAsk {
 
     @Override
     public void take(FirmQuestion question, FirmReply reply) {
-        answered(
-                question,
-                reply.as(AnswerInvitationForm.class));
+        answered(question, reply.as(AnswerInvitationForm.class));
     }
 
     private Encounter encounter(FirmQuestion question) {

@@ -35,7 +35,13 @@ public class InviteFirms implements FormCommand<Encounter, PageOf<Guest>> {
     private final EncounterTrail trail;
     private final CommunityCalendar calendar;
 
-    InviteFirms(GuestTable guests, RecordNeed register, TellGuests tell, ChangeEncounter change, EncounterTrail trail, CommunityCalendar calendar) {
+    InviteFirms(
+            GuestTable guests,
+            RecordNeed register,
+            TellGuests tell,
+            ChangeEncounter change,
+            EncounterTrail trail,
+            CommunityCalendar calendar) {
         this.guests = guests;
         this.register = register;
         this.tell = tell;

@@ -61,7 +61,14 @@ public class MarkGuests implements InputCommand<Encounter, SentMarks, MarkGuests
     private final EncounterTrail trail;
     private final Clock clock;
 
-    MarkGuests(Encounters encounters, GuestTable guests, ActorRegister register, Organisations organisations, TeamAccess team, EncounterTrail trail, Clock clock) {
+    MarkGuests(
+            Encounters encounters,
+            GuestTable guests,
+            ActorRegister register,
+            Organisations organisations,
+            TeamAccess team,
+            EncounterTrail trail,
+            Clock clock) {
         this.encounters = encounters;
         this.guests = guests;
         this.register = register;
@@ -80,14 +87,17 @@ public class MarkGuests implements InputCommand<Encounter, SentMarks, MarkGuests
     @Override
     public Permission precondition(Encounter it) {
         return Permission.granted()
-                .unless(it.status() == EncounterStatus.CALLED_OFF, () -> new StateMoved("problem.encounter-called-off"));
+                .unless(
+                        it.status() == EncounterStatus.CALLED_OFF,
+                        () -> new StateMoved("problem.encounter-called-off"));
     }
 
     /** A browser without JavaScript sends one mark at a time. */
     @Override
     public SentMarks fromPage(Target target) {
         Boolean came = new SimpleTypeConverter().convertIfNecessary(target.parameter("came"), Boolean.class);
-        return new SentMarks(List.of(new SentMarks.SentMark(target.parameter("firm"), target.parameter("name"), came, null)), null);
+        return new SentMarks(
+                List.of(new SentMarks.SentMark(target.parameter("firm"), target.parameter("name"), came, null)), null);
     }
 
     /** Without marks, this only returns the current list. */

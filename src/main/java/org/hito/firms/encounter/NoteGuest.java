@@ -39,7 +39,15 @@ public class NoteGuest implements FormCommand<Encounter, PageOf<Guest>> {
     private final CommunityCalendar calendar;
     private final Invitations invitations;
 
-    NoteGuest(GuestTable guests, MeetingTable meetings, FirmQuestions questions, TellGuests tell, ChangeEncounter change, EncounterTrail trail, CommunityCalendar calendar, Invitations invitations) {
+    NoteGuest(
+            GuestTable guests,
+            MeetingTable meetings,
+            FirmQuestions questions,
+            TellGuests tell,
+            ChangeEncounter change,
+            EncounterTrail trail,
+            CommunityCalendar calendar,
+            Invitations invitations) {
         this.guests = guests;
         this.meetings = meetings;
         this.questions = questions;

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record SentMarks(
         @Nullable List<SentMark> marks,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {
 
     /**
      * @param firm id of one on the list, or null for one that came unannounced

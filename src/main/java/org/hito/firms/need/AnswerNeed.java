@@ -18,9 +18,6 @@ import org.hito.platform.CurrentActor;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
-import org.hito.project.register.ProjectFilter;
-import org.hito.project.register.ProjectList;
-import org.hito.project.register.ProjectStatus;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
@@ -63,7 +60,19 @@ public class AnswerNeed implements FormCommand<Need, None> {
     private final JsonMapper json;
     private final Clock clock;
 
-    AnswerNeed(NeedTable table, Services services, InitiativeProjects projects, EncountersAhead encounters, TeamAccess team, NeedTrail trail, ApplicationEventPublisher events, CurrentActor currentActor, CommunityCalendar calendar, MessageSource texts, JsonMapper json, Clock clock) {
+    AnswerNeed(
+            NeedTable table,
+            Services services,
+            InitiativeProjects projects,
+            EncountersAhead encounters,
+            TeamAccess team,
+            NeedTrail trail,
+            ApplicationEventPublisher events,
+            CurrentActor currentActor,
+            CommunityCalendar calendar,
+            MessageSource texts,
+            JsonMapper json,
+            Clock clock) {
         this.table = table;
         this.services = services;
         this.projects = projects;
@@ -131,7 +140,8 @@ public class AnswerNeed implements FormCommand<Need, None> {
 
     @Override
     public None execute(Need subject, FormInput input) {
-        AnswerNeedForm form = input.validate(AnswerNeedForm.class, answers -> answers.notBefore("askOn", calendar.today()));
+        AnswerNeedForm form =
+                input.validate(AnswerNeedForm.class, answers -> answers.notBefore("askOn", calendar.today()));
         UUID id = subject.id();
         Need need = table.lock(id).orElseThrow(Needs::unknown);
         String about = form.about();

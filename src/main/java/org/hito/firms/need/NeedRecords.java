@@ -44,25 +44,27 @@ class NeedRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("need", "business_need")
-                        .parts("business_answer", "business_outcome")
-                        .readableBy(TEAM)
-                        .events(
-                                "business.need-answered",
-                                "business.need-dropped",
-                                "business.need-not-answered",
-                                "business.need-recorded",
-                                "business.need-told",
-                                "business.outcome-told")
-                        .ownedBy("initiative")
-                        .referencesOrganisation("organisation")
-                        .page("/needs/{id}")
-                        .listedOn("/initiatives/{id}/needs")
-                        .titledByNameOf("organisation", "organisation")
-                        .linkedBy("need", 110, needs::get)
-                        .shownOn(PageContent.known("/needs/{id}", "SELECT '/actors/' || organisation FROM business_need WHERE id = :id AND organisation IS NOT NULL", "organisation"))
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("need", "business_need")
+                .parts("business_answer", "business_outcome")
+                .readableBy(TEAM)
+                .events(
+                        "business.need-answered",
+                        "business.need-dropped",
+                        "business.need-not-answered",
+                        "business.need-recorded",
+                        "business.need-told",
+                        "business.outcome-told")
+                .ownedBy("initiative")
+                .referencesOrganisation("organisation")
+                .page("/needs/{id}")
+                .listedOn("/initiatives/{id}/needs")
+                .titledByNameOf("organisation", "organisation")
+                .linkedBy("need", 110, needs::get)
+                .shownOn(PageContent.known(
+                        "/needs/{id}",
+                        "SELECT '/actors/' || organisation FROM business_need WHERE id = :id AND organisation IS NOT NULL",
+                        "organisation"))
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

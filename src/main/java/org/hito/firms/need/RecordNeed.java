@@ -68,7 +68,17 @@ public class RecordNeed implements FormCommand<Initiative, Need> {
     private final JsonMapper json;
     private final Clock clock;
 
-    RecordNeed(NeedTable table, ActorRegister register, Organisations organisations, TeamAccess team, People people, NeedTrail trail, CurrentActor currentActor, CommunityCalendar calendar, JsonMapper json, Clock clock) {
+    RecordNeed(
+            NeedTable table,
+            ActorRegister register,
+            Organisations organisations,
+            TeamAccess team,
+            People people,
+            NeedTrail trail,
+            CurrentActor currentActor,
+            CommunityCalendar calendar,
+            JsonMapper json,
+            Clock clock) {
         this.table = table;
         this.register = register;
         this.organisations = organisations;

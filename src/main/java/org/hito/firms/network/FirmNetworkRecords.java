@@ -25,28 +25,28 @@ class FirmNetworkRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("network", "business_network")
-                        .parts(
-                                "business_network_member",
-                                "business_network_rules",
-                                "business_network_event",
-                                "business_network_presence")
-                        .readableBy(READERS)
-                        .events(
-                                "business.network-acted",
-                                "business.network-founded",
-                                "business.network-joined",
-                                "business.network-left",
-                                "business.network-met",
-                                "business.network-rules-changed")
-                        .ownedBy("initiative")
-                        .referencesOrganisation("business_network_member.organisation", "business_network_presence.organisation")
-                        .page("/networks/{id}")
-                        .listedOn("/initiatives/{id}/networks")
-                        .titledBy("name")
-                        .linkedBy("network", 130, networks::get)
-                        .files(PageFiles.of("/networks/{id}", FILES))
-                        .evidence(FILES));
+        return List.of(RecordType.of("network", "business_network")
+                .parts(
+                        "business_network_member",
+                        "business_network_rules",
+                        "business_network_event",
+                        "business_network_presence")
+                .readableBy(READERS)
+                .events(
+                        "business.network-acted",
+                        "business.network-founded",
+                        "business.network-joined",
+                        "business.network-left",
+                        "business.network-met",
+                        "business.network-rules-changed")
+                .ownedBy("initiative")
+                .referencesOrganisation(
+                        "business_network_member.organisation", "business_network_presence.organisation")
+                .page("/networks/{id}")
+                .listedOn("/initiatives/{id}/networks")
+                .titledBy("name")
+                .linkedBy("network", 130, networks::get)
+                .files(PageFiles.of("/networks/{id}", FILES))
+                .evidence(FILES));
     }
 }

@@ -25,10 +25,17 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Records that firms of an initiative have formed a network. */
-@CommandRoute(name = "found-network", summary = "Record that firms have formed a network", page = "/initiatives/{id}/networks/new", operation = "firmNetwork_found", notice = "firm-network.founded", api = "POST /api/initiatives/{id}/networks", status = HttpStatus.CREATED, back = "/initiatives/{id}/networks")
+@CommandRoute(
+        name = "found-network",
+        summary = "Record that firms have formed a network",
+        page = "/initiatives/{id}/networks/new",
+        operation = "firmNetwork_found",
+        notice = "firm-network.founded",
+        api = "POST /api/initiatives/{id}/networks",
+        status = HttpStatus.CREATED,
+        back = "/initiatives/{id}/networks")
 @CommandForm(title = "firm-network.found")
 public class FoundNetwork implements FormCommand<Initiative, FirmNetwork> {
-
 
     private final FirmNetworkTable table;
     private final FirmNetworks networks;
@@ -41,7 +48,17 @@ public class FoundNetwork implements FormCommand<Initiative, FirmNetwork> {
     private final JsonMapper json;
     private final Clock clock;
 
-    FoundNetwork(FirmNetworkTable table, FirmNetworks networks, Participation participation, Organisations organisations, TeamAccess team, NetworkTrail trail, CurrentActor currentActor, CommunityCalendar calendar, JsonMapper json, Clock clock) {
+    FoundNetwork(
+            FirmNetworkTable table,
+            FirmNetworks networks,
+            Participation participation,
+            Organisations organisations,
+            TeamAccess team,
+            NetworkTrail trail,
+            CurrentActor currentActor,
+            CommunityCalendar calendar,
+            JsonMapper json,
+            Clock clock) {
         this.table = table;
         this.networks = networks;
         this.participation = participation;
@@ -65,13 +82,15 @@ public class FoundNetwork implements FormCommand<Initiative, FirmNetwork> {
         if (firms.isEmpty()) {
             throw new StateMoved("problem.no-firm-for-network");
         }
-        ObjectNode data = json.createObjectNode().put("foundedOn", calendar.today().toString());
+        ObjectNode data =
+                json.createObjectNode().put("foundedOn", calendar.today().toString());
         return new FormPrefill(data, Map.of("firms", firms));
     }
 
     @Override
     public FirmNetwork execute(Initiative initiative, FormInput input) {
-        participation.mustTakePart(initiative.id(), input.raw().path("firms").valueStream().map(it -> it.asString("")));
+        participation.mustTakePart(
+                initiative.id(), input.raw().path("firms").valueStream().map(it -> it.asString("")));
         FoundNetworkForm form = input.validate(FoundNetworkForm.class);
         FirmNetwork network = new FirmNetwork(
                 UUID.randomUUID(),
@@ -80,7 +99,8 @@ public class FoundNetwork implements FormCommand<Initiative, FirmNetwork> {
                 form.purpose(),
                 form.foundedOn(),
                 form.firms().stream()
-                        .map(it -> new FirmNetwork.Member(new Need.Firm(it, organisations.name(it)), form.foundedOn(), null, null))
+                        .map(it -> new FirmNetwork.Member(
+                                new Need.Firm(it, organisations.name(it)), form.foundedOn(), null, null))
                         .toList(),
                 List.of(new FirmNetwork.Rules(1, form.rules(), form.foundedOn(), null)),
                 List.of(),

@@ -22,10 +22,15 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A firm of the initiative joins a network, or returns to it. */
-@CommandRoute(name = "join-network", summary = "Add a firm to a network", page = "/networks/{id}/join", operation = "firmNetwork_join", notice = "firm-network.joined", may = "join")
+@CommandRoute(
+        name = "join-network",
+        summary = "Add a firm to a network",
+        page = "/networks/{id}/join",
+        operation = "firmNetwork_join",
+        notice = "firm-network.joined",
+        may = "join")
 @CommandForm(title = "firm-network.join")
 public class JoinNetwork implements FormCommand<FirmNetwork, None> {
-
 
     private final FirmNetworkTable table;
     private final Participation participation;
@@ -35,7 +40,14 @@ public class JoinNetwork implements FormCommand<FirmNetwork, None> {
     private final JsonMapper json;
     private final TeamAccess team;
 
-    JoinNetwork(FirmNetworkTable table, Participation participation, Organisations organisations, NetworkTrail trail, CommunityCalendar calendar, JsonMapper json, TeamAccess team) {
+    JoinNetwork(
+            FirmNetworkTable table,
+            Participation participation,
+            Organisations organisations,
+            NetworkTrail trail,
+            CommunityCalendar calendar,
+            JsonMapper json,
+            TeamAccess team) {
         this.table = table;
         this.participation = participation;
         this.organisations = organisations;
@@ -52,7 +64,8 @@ public class JoinNetwork implements FormCommand<FirmNetwork, None> {
 
     @Override
     public FormPrefill prefill(FirmNetwork network) {
-        Set<String> members = network.current().stream().map(it -> it.firm().id().toString()).collect(Collectors.toSet());
+        Set<String> members =
+                network.current().stream().map(it -> it.firm().id().toString()).collect(Collectors.toSet());
         List<FormOption> others = participation.options(network.initiative()).stream()
                 .filter(firm -> !members.contains(firm.value()))
                 .toList();
@@ -65,10 +78,12 @@ public class JoinNetwork implements FormCommand<FirmNetwork, None> {
 
     @Override
     public None execute(FirmNetwork network, FormInput input) {
-        participation.mustTakePart(network.initiative(), Stream.of(input.raw().path("firm").asString("")));
+        participation.mustTakePart(
+                network.initiative(), Stream.of(input.raw().path("firm").asString("")));
         JoinNetworkForm form = input.validate(
                 JoinNetworkForm.class,
-                answers -> answers.notBefore("day", answers.text("firm").flatMap(network::left).orElse(network.foundedOn())));
+                answers -> answers.notBefore(
+                        "day", answers.text("firm").flatMap(network::left).orElse(network.foundedOn())));
         table.join(network.id(), form.firm(), form.day());
         trail.joined(network, organisations.name(form.firm()), form.day().toString());
         return None.NONE;

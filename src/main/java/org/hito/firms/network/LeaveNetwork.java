@@ -19,10 +19,15 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A firm leaves a network. Its earlier activity stays on record. */
-@CommandRoute(name = "leave-network", summary = "Record that a firm has left a network", page = "/networks/{id}/leave", operation = "firmNetwork_leave", notice = "firm-network.left", may = "leave")
+@CommandRoute(
+        name = "leave-network",
+        summary = "Record that a firm has left a network",
+        page = "/networks/{id}/leave",
+        operation = "firmNetwork_leave",
+        notice = "firm-network.left",
+        may = "leave")
 @CommandForm(title = "firm-network.leave")
 public class LeaveNetwork implements FormCommand<FirmNetwork, None> {
-
 
     /** Letters of what a network did that a refusal repeats. */
     private static final int LONGEST = 80;
@@ -33,7 +38,8 @@ public class LeaveNetwork implements FormCommand<FirmNetwork, None> {
     private final JsonMapper json;
     private final TeamAccess team;
 
-    LeaveNetwork(FirmNetworkTable table, NetworkTrail trail, CommunityCalendar calendar, JsonMapper json, TeamAccess team) {
+    LeaveNetwork(
+            FirmNetworkTable table, NetworkTrail trail, CommunityCalendar calendar, JsonMapper json, TeamAccess team) {
         this.table = table;
         this.trail = trail;
         this.calendar = calendar;
@@ -53,13 +59,15 @@ public class LeaveNetwork implements FormCommand<FirmNetwork, None> {
             throw new StateMoved("problem.nobody-in-network");
         }
         ObjectNode data = json.createObjectNode().put("day", calendar.today().toString());
-        return new FormPrefill(data, Map.of("firms", members.stream().map(FirmNetworks::option).toList()));
+        return new FormPrefill(
+                data, Map.of("firms", members.stream().map(FirmNetworks::option).toList()));
     }
 
     @Override
     public None execute(FirmNetwork network, FormInput input) {
         LeaveNetworkForm form = input.validate(LeaveNetworkForm.class, answers -> tooEarly(network, answers));
-        FirmNetwork.Member member = member(network, form.firm().toString()).findFirst().orElseThrow();
+        FirmNetwork.Member member =
+                member(network, form.firm().toString()).findFirst().orElseThrow();
         table.leave(network.id(), form.firm(), form.day(), form.grounds());
         trail.left(network, member.firm().name(), form.day().toString(), form.grounds());
         return None.NONE;

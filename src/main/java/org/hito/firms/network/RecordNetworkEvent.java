@@ -25,10 +25,15 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Records a meeting or a joint activity of a network. Only a meeting can change the rules. */
-@CommandRoute(name = "record-network-event", summary = "Record a meeting or a joint activity of a network", page = "/networks/{id}/events", operation = "firmNetwork_record", notice = "firm-network.recorded", may = "record")
+@CommandRoute(
+        name = "record-network-event",
+        summary = "Record a meeting or a joint activity of a network",
+        page = "/networks/{id}/events",
+        operation = "firmNetwork_record",
+        notice = "firm-network.recorded",
+        may = "record")
 @CommandForm(title = "firm-network.events", branching = true)
 public class RecordNetworkEvent implements FormCommand<FirmNetwork, None> {
-
 
     private final FirmNetworkTable table;
     private final Organisations organisations;
@@ -39,7 +44,15 @@ public class RecordNetworkEvent implements FormCommand<FirmNetwork, None> {
     private final Clock clock;
     private final TeamAccess team;
 
-    RecordNetworkEvent(FirmNetworkTable table, Organisations organisations, NetworkTrail trail, CurrentActor currentActor, CommunityCalendar calendar, JsonMapper json, Clock clock, TeamAccess team) {
+    RecordNetworkEvent(
+            FirmNetworkTable table,
+            Organisations organisations,
+            NetworkTrail trail,
+            CurrentActor currentActor,
+            CommunityCalendar calendar,
+            JsonMapper json,
+            Clock clock,
+            TeamAccess team) {
         this.table = table;
         this.organisations = organisations;
         this.trail = trail;
@@ -61,7 +74,14 @@ public class RecordNetworkEvent implements FormCommand<FirmNetwork, None> {
         ObjectNode data = json.createObjectNode()
                 .put("day", calendar.today().toString())
                 .put("rules", network.rules().get(0).words());
-        return new FormPrefill(data, Map.of("firms", network.members().stream().map(FirmNetworks::option).distinct().toList()));
+        return new FormPrefill(
+                data,
+                Map.of(
+                        "firms",
+                        network.members().stream()
+                                .map(FirmNetworks::option)
+                                .distinct()
+                                .toList()));
     }
 
     @Override
@@ -72,13 +92,16 @@ public class RecordNetworkEvent implements FormCommand<FirmNetwork, None> {
                 form.kind(),
                 form.day(),
                 form.words(),
-                form.firms().stream().map(it -> new Need.Firm(it, organisations.name(it))).toList(),
+                form.firms().stream()
+                        .map(it -> new Need.Firm(it, organisations.name(it)))
+                        .toList(),
                 form.amount(),
                 Objects.requireNonNullElse(form.evidence(), List.of()));
         table.add(network.id(), event, currentActor.person(), Timestamp.from(clock.instant()));
         trail.happened(network, event, input.evidence());
         if (form.rules() != null) {
-            FirmNetwork.Rules rules = new FirmNetwork.Rules(network.rules().get(0).version() + 1, form.rules(), form.day(), event.id());
+            FirmNetwork.Rules rules =
+                    new FirmNetwork.Rules(network.rules().get(0).version() + 1, form.rules(), form.day(), event.id());
             table.rule(network.id(), rules);
             trail.ruled(network, rules);
         }

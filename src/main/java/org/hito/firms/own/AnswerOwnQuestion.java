@@ -21,7 +21,8 @@ import org.springframework.http.HttpStatus;
 @OpenToFirms
 @CommandRoute(
         name = "answer-own-question",
-        summary = "Answer a question to the user's own firm, with the form of its kind: record-need, record-outcome, answer-invitation, tell-sales or tell-payment",
+        summary =
+                "Answer a question to the user's own firm, with the form of its kind: record-need, record-outcome, answer-invitation, tell-sales or tell-payment",
         page = "/firm/questions/{id}",
         api = "POST /api/firm/questions/{id}/answer",
         operation = "ownFirm_answer",
@@ -60,7 +61,8 @@ public class AnswerOwnQuestion
 
     @Override
     public None execute(FirmLinks.Opened opened, SentForm input, InputCheck check) {
-        links.tellSignedIn(opened, submission.data(input, asks.of(opened.question()).form()));
+        links.tellSignedIn(
+                opened, submission.data(input, asks.of(opened.question()).form()));
         return None.NONE;
     }
 }

@@ -31,7 +31,16 @@ public class OwnFirm {
     private final DeployedForms deployed;
     private final JsonMapper json;
 
-    OwnFirm(People people, Organisations organisations, Glances glances, FirmLinks questions, OwnEncounters encounters, RecordNeed needs, TaskForms taskForms, DeployedForms deployed, JsonMapper json) {
+    OwnFirm(
+            People people,
+            Organisations organisations,
+            Glances glances,
+            FirmLinks questions,
+            OwnEncounters encounters,
+            RecordNeed needs,
+            TaskForms taskForms,
+            DeployedForms deployed,
+            JsonMapper json) {
         this.people = people;
         this.organisations = organisations;
         this.glances = glances;

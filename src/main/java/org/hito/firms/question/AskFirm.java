@@ -42,7 +42,16 @@ public class AskFirm {
     private final Moments moments;
     private final Clock clock;
 
-    AskFirm(FirmQuestionTable table, ReachableContacts contacts, ContactMail mail, ActorRegister register, Initiatives initiatives, FirmCalls calls, Trail trail, Moments moments, Clock clock) {
+    AskFirm(
+            FirmQuestionTable table,
+            ReachableContacts contacts,
+            ContactMail mail,
+            ActorRegister register,
+            Initiatives initiatives,
+            FirmCalls calls,
+            Trail trail,
+            Moments moments,
+            Clock clock) {
         this.table = table;
         this.contacts = contacts;
         this.mail = mail;

@@ -32,8 +32,7 @@ class AskNeeds implements FirmAsk {
 
     @Override
     public void take(FirmQuestion question, FirmReply reply) {
-        RecordNeedForm form =
-                reply.as(RecordNeedForm.class);
+        RecordNeedForm form = reply.as(RecordNeedForm.class);
         record.keep(question.initiative(), question.firm().id(), form);
     }
 }

@@ -67,9 +67,7 @@ class AskOutcome implements FirmAsk {
 
     @Override
     public void take(FirmQuestion question, FirmReply reply) {
-        record.told(
-                need(question),
-                reply.as(RecordOutcomeForm.class));
+        record.told(need(question), reply.as(RecordOutcomeForm.class));
     }
 
     private Need need(FirmQuestion question) {

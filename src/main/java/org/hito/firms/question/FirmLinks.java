@@ -46,7 +46,18 @@ public class FirmLinks {
     private final Clock clock;
     private final FormSubmission submission;
 
-    FirmLinks(FirmQuestionTable table, FirmAsks asks, FirmCalls calls, Initiatives initiatives, ReachableContacts contacts, TaskForms taskForms, DeployedForms deployed, CurrentActor currentActor, JsonMapper json, Clock clock, FormSubmission submission) {
+    FirmLinks(
+            FirmQuestionTable table,
+            FirmAsks asks,
+            FirmCalls calls,
+            Initiatives initiatives,
+            ReachableContacts contacts,
+            TaskForms taskForms,
+            DeployedForms deployed,
+            CurrentActor currentActor,
+            JsonMapper json,
+            Clock clock,
+            FormSubmission submission) {
         this.table = table;
         this.asks = asks;
         this.calls = calls;
@@ -160,7 +171,8 @@ public class FirmLinks {
             throw StateMoved.slip("problem.outcome-told");
         }
         TaskForms.Handed form = handed(opened);
-        ObjectNode answers = submission.accept(form.schema(), sent, form.initial(), null).data();
+        ObjectNode answers =
+                submission.accept(form.schema(), sent, form.initial(), null).data();
         asks.of(question).take(question, new FirmReply(answers, json));
         return question;
     }

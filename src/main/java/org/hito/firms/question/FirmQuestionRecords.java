@@ -13,11 +13,10 @@ class FirmQuestionRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("firm-question", "business_question")
-                        .readableBy(TEAM)
-                        .events("business.firm-to-call", "business.firm-written-to", "business.question-withdrawn")
-                        .processes(TEAM, "firm-call")
-                        .referencesOrganisation("organisation"));
+        return List.of(RecordType.of("firm-question", "business_question")
+                .readableBy(TEAM)
+                .events("business.firm-to-call", "business.firm-written-to", "business.question-withdrawn")
+                .processes(TEAM, "firm-call")
+                .referencesOrganisation("organisation"));
     }
 }

@@ -49,7 +49,9 @@ public class RecordOutcome implements FormCommand<Need, None> {
     public Permission permission(Need need) {
         var answer = need.answer();
         return team.permission(need.initiative())
-                .unless(answer == null || answer.kind() == AnswerKind.NOTHING, () -> new StateMoved("problem.need-unanswered"))
+                .unless(
+                        answer == null || answer.kind() == AnswerKind.NOTHING,
+                        () -> new StateMoved("problem.need-unanswered"))
                 .unless(answer != null && answer.outcome() != null, () -> StateMoved.slip("problem.outcome-told"));
     }
 

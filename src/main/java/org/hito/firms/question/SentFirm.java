@@ -13,4 +13,5 @@ import org.jspecify.annotations.Nullable;
  * @param others keys that have no place in it
  */
 public record SentFirm(
-        @Nullable String firm, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}
+        @Nullable String firm, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {}

@@ -42,7 +42,13 @@ public class WithdrawFirmQuestion
     private final Trail trail;
     private final Clock clock;
 
-    WithdrawFirmQuestion(FirmQuestionTable table, InitiativeAccess access, TeamAccess team, FirmCalls calls, Trail trail, Clock clock) {
+    WithdrawFirmQuestion(
+            FirmQuestionTable table,
+            InitiativeAccess access,
+            TeamAccess team,
+            FirmCalls calls,
+            Trail trail,
+            Clock clock) {
         this.table = table;
         this.access = access;
         this.team = team;
@@ -53,7 +59,8 @@ public class WithdrawFirmQuestion
 
     @Override
     public Reference find(Target target) {
-        return new Reference(access.visible(target.id("problem.initiative-not-found")), target.id("question", NOT_FOUND));
+        return new Reference(
+                access.visible(target.id("problem.initiative-not-found")), target.id("question", NOT_FOUND));
     }
 
     @Override

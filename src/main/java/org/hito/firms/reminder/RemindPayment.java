@@ -61,7 +61,16 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
     private final MessageSource messages;
     private final TeamAccess team;
 
-    RemindPayment(ChargeList charges, PromisePayment promise, AskFirm ask, FirmQuestions questions, CommunityCalendar calendar, Amounts amounts, Moments moments, MessageSource messages, TeamAccess team) {
+    RemindPayment(
+            ChargeList charges,
+            PromisePayment promise,
+            AskFirm ask,
+            FirmQuestions questions,
+            CommunityCalendar calendar,
+            Amounts amounts,
+            Moments moments,
+            MessageSource messages,
+            TeamAccess team) {
         this.charges = charges;
         this.promise = promise;
         this.ask = ask;

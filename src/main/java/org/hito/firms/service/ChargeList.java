@@ -148,12 +148,14 @@ public class ChargeList implements ServiceIncome, SubjectLoader<Charge> {
 
     /** Denied once the charge is paid in full. */
     static Permission unpaid(Charge charge) {
-        return Permission.granted().unless(charge.settled(), () -> StateMoved.slip("problem.charge-paid", charge.firm()));
+        return Permission.granted()
+                .unless(charge.settled(), () -> StateMoved.slip("problem.charge-paid", charge.firm()));
     }
 
     /** Denied once the charge is paid in full or written off. */
     public static Permission expected(Charge charge) {
-        return unpaid(charge).unless(charge.writtenOff(), () -> StateMoved.slip("problem.charge-written-off", charge.firm()));
+        return unpaid(charge)
+                .unless(charge.writtenOff(), () -> StateMoved.slip("problem.charge-written-off", charge.firm()));
     }
 
     private static ChargeTable.Filter seen(Filter filter) {

@@ -102,18 +102,29 @@ class ChargeRecords implements RecordDeclaration {
                         .referencesOrganisation("organisation")
                         .page("/charges/{id}")
                         .page("/service-deliveries/{id}")
-                        .titledBy("""
+                        .titledBy(
+                                """
                                 (SELECT s.name || ' · ' || o.name FROM cluster_service s, organisation o
                                   WHERE s.id = it.service AND o.id = it.organisation)
                                 """)
                         .linkedBy("delivery", 80, chargeList::get)
-                        .files(PageFiles.of("/charges/{id}", """
+                        .files(
+                                PageFiles.of(
+                                        "/charges/{id}",
+                                        """
                                 SELECT d.id, s.initiative, p.evidence AS files
                                 FROM cluster_service s JOIN service_delivery d ON d.service = s.id JOIN service_payment p ON p.delivery = d.id
                                 """))
                         .shownOn(PageContent.list("/charges", "charge", "payment"))
-                        .shownOn(PageContent.known("/actors/{id}", "SELECT '/charges/' || id FROM service_delivery WHERE organisation = :id", "charge", "payment"))
-                        .shownOn(PageContent.known("/charges/{id}", "SELECT '/actors/' || organisation FROM service_delivery WHERE id = :id", "organisation"))
+                        .shownOn(PageContent.known(
+                                "/actors/{id}",
+                                "SELECT '/charges/' || id FROM service_delivery WHERE organisation = :id",
+                                "charge",
+                                "payment"))
+                        .shownOn(PageContent.known(
+                                "/charges/{id}",
+                                "SELECT '/actors/' || organisation FROM service_delivery WHERE id = :id",
+                                "organisation"))
                         .shownOn(this::summary)
                         .comparedBy(this::comparisons));
     }

@@ -43,7 +43,14 @@ public class CorrectCharge implements FormCommand<Charge, Charge> {
     private final JsonMapper json;
     private final TeamAccess team;
 
-    CorrectCharge(ChargeList charges, ChargeChangeTable changes, ServiceTrail trail, CurrentActor currentActor, Clock clock, JsonMapper json, TeamAccess team) {
+    CorrectCharge(
+            ChargeList charges,
+            ChargeChangeTable changes,
+            ServiceTrail trail,
+            CurrentActor currentActor,
+            Clock clock,
+            JsonMapper json,
+            TeamAccess team) {
         this.charges = charges;
         this.changes = changes;
         this.trail = trail;

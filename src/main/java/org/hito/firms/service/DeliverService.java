@@ -43,7 +43,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @CommandRoute(
         name = "deliver-service",
-        summary = "Record that a firm received a service; a firm that the form does not offer is named by its id or tax id",
+        summary =
+                "Record that a firm received a service; a firm that the form does not offer is named by its id or tax id",
         page = "/services/{id}/deliver",
         api = "POST /api/service-deliveries",
         operation = "delivery_deliver",
@@ -76,7 +77,22 @@ public class DeliverService
     private final Clock clock;
     private final JsonMapper json;
 
-    DeliverService(TeamAccess access, ServiceTable services, DeliveryTable deliveries, OverrideTable overrides, OnceInAWindow window, FirmChoice choice, Participation participation, PriceTerms terms, Organisations organisations, ServiceTrail trail, CurrentActor currentActor, CommunityCalendar calendar, Moments moments, Clock clock, JsonMapper json) {
+    DeliverService(
+            TeamAccess access,
+            ServiceTable services,
+            DeliveryTable deliveries,
+            OverrideTable overrides,
+            OnceInAWindow window,
+            FirmChoice choice,
+            Participation participation,
+            PriceTerms terms,
+            Organisations organisations,
+            ServiceTrail trail,
+            CurrentActor currentActor,
+            CommunityCalendar calendar,
+            Moments moments,
+            Clock clock,
+            JsonMapper json) {
         this.access = access;
         this.services = services;
         this.deliveries = deliveries;
@@ -98,13 +114,19 @@ public class DeliverService
     @Override
     public Scope find(Target target) {
         UUID id = target.hasId() ? target.id("problem.service-not-found") : null;
-        return Optional.ofNullable(id).flatMap(services::find).map(this::only).orElseGet(() -> new Scope(null, access.mine(id)));
+        return Optional.ofNullable(id)
+                .flatMap(services::find)
+                .map(this::only)
+                .orElseGet(() -> new Scope(null, access.mine(id)));
     }
 
     /** On submit the id comes from the field {@code service}, so an unknown one is an error of that field. */
     @Override
     public Scope lock(Target target) {
-        return Ids.find(target.text("id")).flatMap(services::find).map(this::only).orElseGet(() -> new Scope(null, access.mine(null)));
+        return Ids.find(target.text("id"))
+                .flatMap(services::find)
+                .map(this::only)
+                .orElseGet(() -> new Scope(null, access.mine(null)));
     }
 
     private Scope only(ClusterService service) {
@@ -130,9 +152,14 @@ public class DeliverService
 
     @Override
     public FormPrefill prefill(Scope scope) {
-        List<ClusterService> offered = services.offered(scope.initiatives().stream().map(Initiative::id).toList()).stream()
-                .filter(it -> scope.service() == null || it.id().equals(scope.service().id()))
-                .toList();
+        List<ClusterService> offered =
+                services
+                        .offered(
+                                scope.initiatives().stream().map(Initiative::id).toList())
+                        .stream()
+                        .filter(it -> scope.service() == null
+                                || it.id().equals(scope.service().id()))
+                        .toList();
         if (offered.isEmpty()) {
             throw new StateMoved("problem.no-service-to-deliver");
         }
@@ -172,7 +199,10 @@ public class DeliverService
 
     /** Narrows the form to the firm with this id or tax id. Any other value leaves the form as it is. */
     public TaskForms.Handed forFirm(TaskForms.Handed form, @Nullable String firm) {
-        return Optional.ofNullable(firm).flatMap(choice::named).map(it -> form.choosing("firm", it)).orElse(form);
+        return Optional.ofNullable(firm)
+                .flatMap(choice::named)
+                .map(it -> form.choosing("firm", it))
+                .orElse(form);
     }
 
     @Override
@@ -180,7 +210,8 @@ public class DeliverService
         ObjectNode sent = input.raw().deepCopy();
         Optional<FormOption> named = choice.named(sent.path("firm").asString(""));
         named.ifPresent(it -> sent.put("firm", it.value()));
-        TaskForms.Handed variant = named.map(it -> input.form().choosing("firm", it)).orElse(input.form());
+        TaskForms.Handed variant =
+                named.map(it -> input.form().choosing("firm", it)).orElse(input.form());
         DeliverServiceForm form = input.validate(variant, sent, DeliverServiceForm.class, this::wrong);
         ClusterService service = Objects.requireNonNull(scope.service());
         UUID firm = UUID.fromString(form.firm());

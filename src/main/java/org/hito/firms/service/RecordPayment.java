@@ -43,7 +43,16 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
     private final Clock clock;
     private final JsonMapper json;
 
-    RecordPayment(TeamAccess access, ChargeList charges, PaymentTable payments, ServiceTrail trail, ApplicationEventPublisher events, CurrentActor currentActor, CommunityCalendar calendar, Clock clock, JsonMapper json) {
+    RecordPayment(
+            TeamAccess access,
+            ChargeList charges,
+            PaymentTable payments,
+            ServiceTrail trail,
+            ApplicationEventPublisher events,
+            CurrentActor currentActor,
+            CommunityCalendar calendar,
+            Clock clock,
+            JsonMapper json) {
         this.access = access;
         this.charges = charges;
         this.payments = payments;

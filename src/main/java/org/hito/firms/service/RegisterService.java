@@ -25,7 +25,11 @@ import tools.jackson.databind.json.JsonMapper;
         status = HttpStatus.CREATED,
         notice = "delivery.registered",
         back = "/initiatives/{id}/services")
-@CommandForm(title = "delivery.register", lead = "delivery.register.lead", branching = true, subjectField = "initiative")
+@CommandForm(
+        title = "delivery.register",
+        lead = "delivery.register.lead",
+        branching = true,
+        subjectField = "initiative")
 public class RegisterService implements FormCommand<OwnInitiatives, ClusterService> {
 
     private final TeamAccess access;
@@ -50,7 +54,8 @@ public class RegisterService implements FormCommand<OwnInitiatives, ClusterServi
     @Override
     public FormPrefill prefill(OwnInitiatives initiatives) {
         return new FormPrefill(
-                json.createObjectNode().put("initiative", initiatives.first().id().toString()),
+                json.createObjectNode()
+                        .put("initiative", initiatives.first().id().toString()),
                 Map.of("initiatives", initiatives.options()));
     }
 

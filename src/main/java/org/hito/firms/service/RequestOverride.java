@@ -62,7 +62,20 @@ public class RequestOverride implements InputCommand<ClusterService, SentOverrid
     private final MessageSource texts;
     private final Clock clock;
 
-    RequestOverride(DeliveryTable deliveries, OverrideTable overrides, OnceInAWindow window, TeamAccess access, Initiatives initiatives, PutToVote council, Successions successions, ServiceTrail trail, Notices notices, CurrentActor currentActor, Moments moments, MessageSource texts, Clock clock) {
+    RequestOverride(
+            DeliveryTable deliveries,
+            OverrideTable overrides,
+            OnceInAWindow window,
+            TeamAccess access,
+            Initiatives initiatives,
+            PutToVote council,
+            Successions successions,
+            ServiceTrail trail,
+            Notices notices,
+            CurrentActor currentActor,
+            Moments moments,
+            MessageSource texts,
+            Clock clock) {
         this.deliveries = deliveries;
         this.overrides = overrides;
         this.window = window;
@@ -85,7 +98,8 @@ public class RequestOverride implements InputCommand<ClusterService, SentOverrid
 
     @Override
     public ServiceOverride execute(ClusterService service, SentOverride input, InputCheck check) {
-        UUID firm = Ids.find(check.text("firm", input.firm(), SentOverride.LONGEST_ID)).orElse(SentOverride.NOBODY);
+        UUID firm = Ids.find(check.text("firm", input.firm(), SentOverride.LONGEST_ID))
+                .orElse(SentOverride.NOBODY);
         String grounds = check.grounds(input.grounds());
         check.validate();
         if (!deliveries.lockFirm(firm)) {

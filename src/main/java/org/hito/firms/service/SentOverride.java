@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 public record SentOverride(
         @Nullable String firm,
         @Nullable String grounds,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {
 
     static final int LONGEST_ID = 100;
 

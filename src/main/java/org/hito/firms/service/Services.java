@@ -28,7 +28,13 @@ public class Services implements SubjectLoader<ClusterService> {
     private final TeamAccess access;
     private final Past past;
 
-    Services(ServiceTable services, DeliveryTable deliveries, OverrideTable overrides, InitiativeList initiatives, TeamAccess access, Past past) {
+    Services(
+            ServiceTable services,
+            DeliveryTable deliveries,
+            OverrideTable overrides,
+            InitiativeList initiatives,
+            TeamAccess access,
+            Past past) {
         this.services = services;
         this.deliveries = deliveries;
         this.overrides = overrides;

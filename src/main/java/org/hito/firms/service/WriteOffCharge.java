@@ -34,7 +34,13 @@ public class WriteOffCharge implements FormCommand<Charge, None> {
     private final Clock clock;
     private final TeamAccess team;
 
-    WriteOffCharge(ChargeChangeTable changes, ServiceTrail trail, ApplicationEventPublisher events, CurrentActor currentActor, Clock clock, TeamAccess team) {
+    WriteOffCharge(
+            ChargeChangeTable changes,
+            ServiceTrail trail,
+            ApplicationEventPublisher events,
+            CurrentActor currentActor,
+            Clock clock,
+            TeamAccess team) {
         this.changes = changes;
         this.trail = trail;
         this.events = events;

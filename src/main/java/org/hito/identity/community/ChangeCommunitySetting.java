@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
         api = "PUT /api/community/{setting}",
         operation = "community_decide",
         notice = "community.changed")
-public class ChangeCommunitySetting implements InputCommand<String, ChangeCommunitySetting.SentSetting, Community.Settled>, SubjectLoader<String> {
+public class ChangeCommunitySetting
+        implements InputCommand<String, ChangeCommunitySetting.SentSetting, Community.Settled>, SubjectLoader<String> {
 
     /** @param value one of the setting's choices, or a value of its kind */
     public record SentSetting(@Nullable String value) {}

@@ -60,7 +60,9 @@ public class Community {
     public List<SettingDecided> changes() {
         reader();
         List<HistoryEntry> entries = history.page(
-                        new HistoryQuery(AuditStream.SYSTEM, null, DecideSettings.CHANGED, null, null, true), null, CHANGES)
+                        new HistoryQuery(AuditStream.SYSTEM, null, DecideSettings.CHANGED, null, null, true),
+                        null,
+                        CHANGES)
                 .items();
         Map<UUID, PersonView> who = people.all(entries.stream()
                 .map(HistoryEntry::actor)

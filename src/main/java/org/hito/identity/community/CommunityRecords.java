@@ -11,8 +11,6 @@ class CommunityRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("community-setting", "community_setting")
-                        .events("community.setting-changed"));
+        return List.of(RecordType.of("community-setting", "community_setting").events("community.setting-changed"));
     }
 }

@@ -196,7 +196,10 @@ public class Erasure {
         values.erase(erased, List.copyOf(types.retainedEvents().keySet()), why(kind, id, ground));
         if (!erased.none()) {
             jdbc.sql("SELECT keeping_erase(?, ?, ?)")
-                    .params(erased.inDatabase(), mark, "^(" + String.join("|", types.retainedTables().keySet()) + ")$")
+                    .params(
+                            erased.inDatabase(),
+                            mark,
+                            "^(" + String.join("|", types.retainedTables().keySet()) + ")$")
                     .query((row, n) -> n)
                     .list();
         }

@@ -40,11 +40,10 @@ class HoldRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("hold", "keeping_hold")
-                        .events("keeping.data-erased", "keeping.hold-lifted", "keeping.hold-set")
-                        .shownOn(this::summary)
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("hold", "keeping_hold")
+                .events("keeping.data-erased", "keeping.hold-lifted", "keeping.hold-set")
+                .shownOn(this::summary)
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

@@ -28,6 +28,7 @@ class WordsOfPerson {
 
     /** SQL for the names and addresses of everybody but the ids in {@code :own}. */
     private final String others;
+
     private final RecordTypes types;
 
     WordsOfPerson(JdbcClient jdbc, Clock clock, List<Namesakes> namesakes, RecordTypes types) {

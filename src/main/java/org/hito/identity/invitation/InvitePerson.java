@@ -27,7 +27,12 @@ public class InvitePerson implements InputCommand<None, InvitePerson.InvitedPers
      * @param seat a vacant seat for the person
      * @param language of the mail: es or en
      */
-    public record InvitedPerson(@Nullable String displayName, @Nullable String email, @Nullable Set<Role> roles, @Nullable UUID seat, @Nullable String language) {}
+    public record InvitedPerson(
+            @Nullable String displayName,
+            @Nullable String email,
+            @Nullable Set<Role> roles,
+            @Nullable UUID seat,
+            @Nullable String language) {}
 
     private final PersonInvitations invitations;
     private final People people;

@@ -20,7 +20,8 @@ import org.springframework.http.HttpStatus;
         operation = "invitation_again",
         status = HttpStatus.CREATED,
         customPage = true)
-public class RenewPersonInvitation implements InputCommand<PersonId, RenewPersonInvitation.AnotherLink, PersonInvitations.Sent> {
+public class RenewPersonInvitation
+        implements InputCommand<PersonId, RenewPersonInvitation.AnotherLink, PersonInvitations.Sent> {
 
     /** @param byHand whether the response contains the link instead of a mail */
     public record AnotherLink(@Nullable Boolean byHand) {}

@@ -22,7 +22,9 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.CREATED,
         query = "language=es",
         customPage = true)
-public class SendInvitationList implements ButtonCommand<SendInvitationList.Mailing, List<SendInvitationList.InvitedOfList>>, SubjectLoader<SendInvitationList.Mailing> {
+public class SendInvitationList
+        implements ButtonCommand<SendInvitationList.Mailing, List<SendInvitationList.InvitedOfList>>,
+                SubjectLoader<SendInvitationList.Mailing> {
 
     /** @param language of the mails: es or en */
     public record Mailing(UUID list, String language) {}
@@ -65,7 +67,10 @@ public class SendInvitationList implements ButtonCommand<SendInvitationList.Mail
         }
         table.drop(mailing.list);
         return list.ready().stream()
-                .map(it -> new InvitedOfList(it.displayName(), invitations.invite(new PersonInvitations.NewInvitation(it.displayName(), it.email(), it.roles(), null, mailing.language))))
+                .map(it -> new InvitedOfList(
+                        it.displayName(),
+                        invitations.invite(new PersonInvitations.NewInvitation(
+                                it.displayName(), it.email(), it.roles(), null, mailing.language))))
                 .toList();
     }
 }

@@ -34,7 +34,13 @@ public class WithdrawPersonInvitation implements ButtonCommand<PersonId, None> {
     private final People people;
     private final Trail trail;
 
-    WithdrawPersonInvitation(PersonInvitations invitations, InvitationTable table, PeopleRegister register, ObjectProvider<SeatsToFill> seats, People people, Trail trail) {
+    WithdrawPersonInvitation(
+            PersonInvitations invitations,
+            InvitationTable table,
+            PeopleRegister register,
+            ObjectProvider<SeatsToFill> seats,
+            People people,
+            Trail trail) {
         this.invitations = invitations;
         this.table = table;
         this.register = register;

@@ -11,8 +11,7 @@ class PasskeyRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("passkey", "passkey")
-                        .events("identity.passkey-added", "identity.passkey-removed", "identity.passkeys-taken"));
+        return List.of(RecordType.of("passkey", "passkey")
+                .events("identity.passkey-added", "identity.passkey-removed", "identity.passkeys-taken"));
     }
 }

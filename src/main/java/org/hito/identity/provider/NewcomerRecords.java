@@ -11,15 +11,14 @@ class NewcomerRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("newcomer", "newcomer")
-                        .events(
-                                "identity.account-joined",
-                                "identity.account-left",
-                                "identity.newcomer-let-in",
-                                "identity.newcomer-turned-away",
-                                "identity.person-came")
-                        .address("/newcomers/{id}")
-                        .titledBy("name"));
+        return List.of(RecordType.of("newcomer", "newcomer")
+                .events(
+                        "identity.account-joined",
+                        "identity.account-left",
+                        "identity.newcomer-let-in",
+                        "identity.newcomer-turned-away",
+                        "identity.person-came")
+                .address("/newcomers/{id}")
+                .titledBy("name"));
     }
 }

@@ -37,7 +37,8 @@ public class UnlinkAccount implements ButtonCommand<UUID, None>, SubjectLoader<U
     private final CurrentActor currentActor;
     private final Trail trail;
 
-    UnlinkAccount(JoinedAccounts accounts, Providers providers, PeopleByRule byRule, CurrentActor currentActor, Trail trail) {
+    UnlinkAccount(
+            JoinedAccounts accounts, Providers providers, PeopleByRule byRule, CurrentActor currentActor, Trail trail) {
         this.accounts = accounts;
         this.providers = providers;
         this.byRule = byRule;

@@ -36,7 +36,14 @@ class MePages {
     private final OtherWaysIn others;
     private final Commands commands;
 
-    MePages(People people, CurrentActor currentActor, Tokens tokens, ObjectProvider<SeatsOfPerson> seats, FirmOfPerson firms, OtherWaysIn others, Commands commands) {
+    MePages(
+            People people,
+            CurrentActor currentActor,
+            Tokens tokens,
+            ObjectProvider<SeatsOfPerson> seats,
+            FirmOfPerson firms,
+            OtherWaysIn others,
+            Commands commands) {
         this.people = people;
         this.currentActor = currentActor;
         this.tokens = tokens;
@@ -64,7 +71,10 @@ class MePages {
             HttpSession session,
             RedirectAttributes redirect) {
         try {
-            commands.run(ChangeOwnPassword.class, ChangeOwnPassword.inSession(session.getId()), new ChangeOwnPassword.Change(current, password));
+            commands.run(
+                    ChangeOwnPassword.class,
+                    ChangeOwnPassword.inSession(session.getId()),
+                    new ChangeOwnPassword.Change(current, password));
             redirect.addFlashAttribute("notice", "identity.me.password-changed");
             return new ModelAndView("redirect:/me");
         } catch (FieldsRefused refused) {

@@ -18,7 +18,6 @@ import org.hito.identity.Role;
 import org.hito.identity.SetPersonPassword;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.platform.PastMoment;
 import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -96,7 +95,8 @@ class PeoplePages {
         NewPerson entered = new NewPerson(username, displayName, email, roles, firm);
         try {
             var input = new AddPerson.PersonAdded(username, displayName, email, roles, firm);
-            return withLink(commands.run(AddPerson.class, Target.of((UUID) null), input).value());
+            return withLink(
+                    commands.run(AddPerson.class, Target.of((UUID) null), input).value());
         } catch (FieldsRefused refused) {
             return Refused.page("identity/person-new", refused).addObject("entered", entered);
         }
@@ -117,7 +117,10 @@ class PeoplePages {
             @RequestParam @Nullable String firm,
             RedirectAttributes redirect) {
         try {
-            commands.run(ChangePerson.class, Target.of(id), new ChangePerson.PersonChanged(displayName, email, roles, enabled, firm));
+            commands.run(
+                    ChangePerson.class,
+                    Target.of(id),
+                    new ChangePerson.PersonChanged(displayName, email, roles, enabled, firm));
             return saved(id, "identity.person.saved", redirect);
         } catch (FieldsRefused refused) {
             return Refused.page("identity/person", refused).addObject("detail", directory.detail(id));

@@ -66,7 +66,8 @@ class MailQueuePages {
     String sendTestMail(@RequestParam(defaultValue = "") String to, RedirectAttributes redirect) {
         redirect.addFlashAttribute(TEST_TO, to);
         try {
-            SendTestMail.TestMailResult result = commands.run(SendTestMail.class, Target.of((UUID) null), new SendTestMail.TestMailRequest(to));
+            SendTestMail.TestMailResult result =
+                    commands.run(SendTestMail.class, Target.of((UUID) null), new SendTestMail.TestMailRequest(to));
             redirect.addFlashAttribute("notice", result.sent() ? result.explanation() : failure(result));
             redirect.addFlashAttribute("noticeTone", result.sent() ? "good" : "bad");
         } catch (BadInput invalid) {

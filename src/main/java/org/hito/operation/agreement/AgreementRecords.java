@@ -15,14 +15,15 @@ class AgreementRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("agreement", "operation_agreement")
-                        .parts("operation_signature")
-                        .readableBy(READERS)
-                        .events("operation.agreement-signed", "operation.agreement-written")
-                        .retainedAs(DECISIONS)
-                        .keepsOrganisation("operation_signature.organisation")
-                        .listedOn("/initiatives/{id}/agreement")
-                        .files(PageFiles.of("/initiatives/{id}/agreement", "SELECT initiative AS id, initiative, evidence AS files FROM operation_signature")));
+        return List.of(RecordType.of("agreement", "operation_agreement")
+                .parts("operation_signature")
+                .readableBy(READERS)
+                .events("operation.agreement-signed", "operation.agreement-written")
+                .retainedAs(DECISIONS)
+                .keepsOrganisation("operation_signature.organisation")
+                .listedOn("/initiatives/{id}/agreement")
+                .files(PageFiles.of(
+                        "/initiatives/{id}/agreement",
+                        "SELECT initiative AS id, initiative, evidence AS files FROM operation_signature")));
     }
 }

@@ -37,7 +37,14 @@ public class ReadAgreement implements BesideOverview {
     private final MessageSource messages;
     private final Commands commands;
 
-    ReadAgreement(Agreements agreements, Members members, Initiatives initiatives, InitiativeAccess access, People people, MessageSource messages, Commands commands) {
+    ReadAgreement(
+            Agreements agreements,
+            Members members,
+            Initiatives initiatives,
+            InitiativeAccess access,
+            People people,
+            MessageSource messages,
+            Commands commands) {
         this.agreements = agreements;
         this.members = members;
         this.initiatives = initiatives;

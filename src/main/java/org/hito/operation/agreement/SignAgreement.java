@@ -65,8 +65,16 @@ public class SignAgreement implements FormCommand<Initiative, None>, ApiView<Ini
 
     @Override
     public None execute(Initiative initiative, FormInput input) {
-        SignAgreementForm form = input.validate(SignAgreementForm.class, answers -> answers.notAhead("signedOn", calendar));
-        signatures.add(initiative.id(), form.organisation(), form.signer(), form.signedOn(), true, Objects.requireNonNullElse(form.evidence(), List.of()), input.evidence());
+        SignAgreementForm form =
+                input.validate(SignAgreementForm.class, answers -> answers.notAhead("signedOn", calendar));
+        signatures.add(
+                initiative.id(),
+                form.organisation(),
+                form.signer(),
+                form.signedOn(),
+                true,
+                Objects.requireNonNullElse(form.evidence(), List.of()),
+                input.evidence());
         return None.NONE;
     }
 

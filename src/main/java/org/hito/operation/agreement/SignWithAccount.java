@@ -22,7 +22,10 @@ import org.hito.platform.Permission;
         summary = "Sign the agreement for an organisation",
         page = "/initiatives/{id}/agreement/signatures/{organisation}",
         operation = "agreement_sign")
-public class SignWithAccount implements ButtonCommand<SignWithAccount.Member, SignWithAccount.Member>, SubjectLoader<SignWithAccount.Member>, ApiView<SignWithAccount.Member, AgreementView> {
+public class SignWithAccount
+        implements ButtonCommand<SignWithAccount.Member, SignWithAccount.Member>,
+                SubjectLoader<SignWithAccount.Member>,
+                ApiView<SignWithAccount.Member, AgreementView> {
 
     /** @param signer the name of the user who signs for it */
     public record Member(UUID initiative, UUID organisation, String signer) {}
@@ -36,7 +39,13 @@ public class SignWithAccount implements ButtonCommand<SignWithAccount.Member, Si
     private final People people;
     private final CommunityCalendar calendar;
 
-    SignWithAccount(Members members, Signatures signatures, ReadAgreement read, Initiatives initiatives, People people, CommunityCalendar calendar) {
+    SignWithAccount(
+            Members members,
+            Signatures signatures,
+            ReadAgreement read,
+            Initiatives initiatives,
+            People people,
+            CommunityCalendar calendar) {
         this.members = members;
         this.signatures = signatures;
         this.read = read;
@@ -69,7 +78,14 @@ public class SignWithAccount implements ButtonCommand<SignWithAccount.Member, Si
 
     @Override
     public Member execute(Member member) {
-        signatures.add(member.initiative(), member.organisation(), member.signer(), calendar.today(), false, List.of(), Map.of());
+        signatures.add(
+                member.initiative(),
+                member.organisation(),
+                member.signer(),
+                calendar.today(),
+                false,
+                List.of(),
+                Map.of());
         return member;
     }
 

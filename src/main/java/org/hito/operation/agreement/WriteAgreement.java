@@ -44,7 +44,16 @@ public class WriteAgreement implements FormCommand<Initiative, None>, ApiView<In
     private final Clock clock;
     private final ReadAgreement read;
 
-    WriteAgreement(Agreements agreements, TeamAccess team, People people, TellSigners signers, Trail trail, MessageSource messages, JsonMapper json, Clock clock, ReadAgreement read) {
+    WriteAgreement(
+            Agreements agreements,
+            TeamAccess team,
+            People people,
+            TellSigners signers,
+            Trail trail,
+            MessageSource messages,
+            JsonMapper json,
+            Clock clock,
+            ReadAgreement read) {
         this.agreements = agreements;
         this.team = team;
         this.people = people;

@@ -36,7 +36,9 @@ public class AddBacking implements InputCommand<Initiative, SentBacking, Backing
 
     @Override
     public Backing execute(Initiative initiative, SentBacking input, InputCheck check) {
-        Optional<Backing.Kind> kind = Arrays.stream(Backing.Kind.values()).filter(it -> it.name().equals(input.kind())).findFirst();
+        Optional<Backing.Kind> kind = Arrays.stream(Backing.Kind.values())
+                .filter(it -> it.name().equals(input.kind()))
+                .findFirst();
         if (kind.isEmpty()) {
             check.add(FieldError.of("kind", "required"));
         }

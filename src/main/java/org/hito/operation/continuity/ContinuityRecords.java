@@ -13,11 +13,10 @@ class ContinuityRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("backing", "operation_backing")
-                        .readableBy(READERS)
-                        .events("operation.backing-added", "operation.backing-prepared", "operation.closed-in-order")
-                        .processes(READERS, "coming-end")
-                        .listedOn("/initiatives/{id}/continuity"));
+        return List.of(RecordType.of("backing", "operation_backing")
+                .readableBy(READERS)
+                .events("operation.backing-added", "operation.backing-prepared", "operation.closed-in-order")
+                .processes(READERS, "coming-end")
+                .listedOn("/initiatives/{id}/continuity"));
     }
 }

@@ -19,7 +19,9 @@ import org.hito.platform.Permission;
         page = "/initiatives/{id}/continuity/{backing}",
         operation = "continuity_prepare",
         customPage = true)
-public class PrepareBackingEnd implements InputCommand<PrepareBackingEnd.Subject, SentPreparation, Backing>, SubjectLoader<PrepareBackingEnd.Subject> {
+public class PrepareBackingEnd
+        implements InputCommand<PrepareBackingEnd.Subject, SentPreparation, Backing>,
+                SubjectLoader<PrepareBackingEnd.Subject> {
 
     public record Subject(Initiative initiative, Backing backing) {}
 

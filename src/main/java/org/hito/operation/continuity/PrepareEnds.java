@@ -60,7 +60,8 @@ public class PrepareEnds {
 
     /** Only the director records backings and preparations, while the initiative is at work. */
     Permission permission(Initiative initiative) {
-        return access.permission(initiative, TeamRole.DIRECTOR).and(initiative.status().work());
+        return access.permission(initiative, TeamRole.DIRECTOR)
+                .and(initiative.status().work());
     }
 
     @Transactional(propagation = Propagation.MANDATORY)

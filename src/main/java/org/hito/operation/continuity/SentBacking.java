@@ -17,4 +17,5 @@ public record SentBacking(
         @Nullable String kind,
         @Nullable String name,
         @Schema(format = "date") @Nullable String ends,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {}

@@ -12,5 +12,5 @@ import org.jspecify.annotations.Nullable;
  * @param others keys that have no place in it
  */
 public record SentPreparation(
-        @Nullable String prepared,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}
+        @Nullable String prepared, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {}

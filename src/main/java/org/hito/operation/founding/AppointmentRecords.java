@@ -30,13 +30,12 @@ class AppointmentRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("founding", "operation_founding")
-                        .parts("operation_appointment")
-                        .readableBy(READERS)
-                        .events("operation.advisers-named", "operation.director-appointed", "operation.groups-founded")
-                        .processes(READERS, "founding")
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("founding", "operation_founding")
+                .parts("operation_appointment")
+                .readableBy(READERS)
+                .events("operation.advisers-named", "operation.director-appointed", "operation.groups-founded")
+                .processes(READERS, "founding")
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

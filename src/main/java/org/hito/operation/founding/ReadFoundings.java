@@ -43,7 +43,19 @@ public class ReadFoundings implements BesideOverview {
     private final MessageSource messages;
     private final Commands commands;
 
-    ReadFoundings(InitiativeAccess access, Foundings foundings, FoundedSoFar soFar, AdvisersDraft draft, Appointments appointments, ProfileWords profile, WorkingGroups groups, MyTasks tasks, People people, Moments moments, MessageSource messages, Commands commands) {
+    ReadFoundings(
+            InitiativeAccess access,
+            Foundings foundings,
+            FoundedSoFar soFar,
+            AdvisersDraft draft,
+            Appointments appointments,
+            ProfileWords profile,
+            WorkingGroups groups,
+            MyTasks tasks,
+            People people,
+            Moments moments,
+            MessageSource messages,
+            Commands commands) {
         this.access = access;
         this.foundings = foundings;
         this.soFar = soFar;

@@ -23,7 +23,10 @@ import org.hito.workflow.task.InboxTasks;
         page = "/initiatives/{id}/founding/{thing}",
         operation = "founding_takeUp",
         may = "take-up")
-public class TakeUpFounding implements ButtonCommand<TakeUpFounding.Subject, TakeUpFounding.Subject>, SubjectLoader<TakeUpFounding.Subject>, ApiView<TakeUpFounding.Subject, FoundingView> {
+public class TakeUpFounding
+        implements ButtonCommand<TakeUpFounding.Subject, TakeUpFounding.Subject>,
+                SubjectLoader<TakeUpFounding.Subject>,
+                ApiView<TakeUpFounding.Subject, FoundingView> {
 
     public record Subject(Initiative initiative, Founding founding) {}
 
@@ -37,7 +40,14 @@ public class TakeUpFounding implements ButtonCommand<TakeUpFounding.Subject, Tak
     private final InboxTasks tasks;
     private final ReadFoundings read;
 
-    TakeUpFounding(InitiativeAccess access, TeamAccess team, Foundings foundings, FoundedSoFar soFar, OpenFoundings open, InboxTasks tasks, ReadFoundings read) {
+    TakeUpFounding(
+            InitiativeAccess access,
+            TeamAccess team,
+            Foundings foundings,
+            FoundedSoFar soFar,
+            OpenFoundings open,
+            InboxTasks tasks,
+            ReadFoundings read) {
         this.access = access;
         this.team = team;
         this.foundings = foundings;

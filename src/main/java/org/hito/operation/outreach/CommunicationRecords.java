@@ -28,13 +28,14 @@ class CommunicationRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("communication", "operation_communication")
-                        .readableBy(READERS)
-                        .events("operation.communicated")
-                        .listedOn("/initiatives/{id}/communications")
-                        .files(PageFiles.of("/initiatives/{id}/communications", "SELECT initiative AS id, initiative, material AS files FROM operation_communication"))
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("communication", "operation_communication")
+                .readableBy(READERS)
+                .events("operation.communicated")
+                .listedOn("/initiatives/{id}/communications")
+                .files(PageFiles.of(
+                        "/initiatives/{id}/communications",
+                        "SELECT initiative AS id, initiative, material AS files FROM operation_communication"))
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

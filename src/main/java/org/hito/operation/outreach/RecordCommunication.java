@@ -38,8 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
         status = HttpStatus.CREATED,
         notice = "outreach.recorded",
         back = "/initiatives/{id}/communications")
-@CommandForm(title = "outreach.record",
-        lead = "outreach.record.lead")
+@CommandForm(title = "outreach.record", lead = "outreach.record.lead")
 public class RecordCommunication implements FormCommand<Initiative, Communication>, SubjectLoader<Initiative> {
 
     private final TeamAccess access;
@@ -51,7 +50,15 @@ public class RecordCommunication implements FormCommand<Initiative, Communicatio
     private final JsonMapper json;
     private final InitiativeAccess initiatives;
 
-    RecordCommunication(TeamAccess access, Communications communications, Trail trail, CurrentActor currentActor, CommunityCalendar calendar, Clock clock, JsonMapper json, InitiativeAccess initiatives) {
+    RecordCommunication(
+            TeamAccess access,
+            Communications communications,
+            Trail trail,
+            CurrentActor currentActor,
+            CommunityCalendar calendar,
+            Clock clock,
+            JsonMapper json,
+            InitiativeAccess initiatives) {
         this.access = access;
         this.communications = communications;
         this.trail = trail;
@@ -122,7 +129,8 @@ public class RecordCommunication implements FormCommand<Initiative, Communicatio
     @Override
     public Communication execute(Initiative subject, FormInput input) {
         UUID initiative = subject.id();
-        RecordCommunicationForm form = input.validate(RecordCommunicationForm.class, answers -> answers.notAhead("day", calendar));
+        RecordCommunicationForm form =
+                input.validate(RecordCommunicationForm.class, answers -> answers.notAhead("day", calendar));
         Communication made = new Communication(
                 UUID.randomUUID(),
                 initiative,

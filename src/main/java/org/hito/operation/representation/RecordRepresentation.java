@@ -43,7 +43,13 @@ public class RecordRepresentation implements FormCommand<Initiative, Representat
     private final CommunityCalendar calendar;
     private final Clock clock;
 
-    RecordRepresentation(Representations representations, TeamAccess team, People people, Trail trail, CommunityCalendar calendar, Clock clock) {
+    RecordRepresentation(
+            Representations representations,
+            TeamAccess team,
+            People people,
+            Trail trail,
+            CommunityCalendar calendar,
+            Clock clock) {
         this.representations = representations;
         this.team = team;
         this.people = people;

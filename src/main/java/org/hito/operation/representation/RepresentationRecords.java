@@ -13,24 +13,22 @@ import org.springframework.stereotype.Component;
 @Component
 class RepresentationRecords implements RecordDeclaration {
 
-    private static final String FILES =
-            "SELECT id, initiative, evidence AS files FROM operation_representation r";
+    private static final String FILES = "SELECT id, initiative, evidence AS files FROM operation_representation r";
     private static final String LATEST_FILES =
             FILES + " WHERE version = (SELECT max(version) FROM operation_representation WHERE id = r.id)";
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("representation", "operation_representation")
-                        .readableBy(READERS)
-                        .events("operation.representation-changed", "operation.representation-recorded")
-                        .retainedAs(DECISIONS)
-                        .ownedBy("initiative")
-                        .page("/representations/{id}")
-                        .listedOn("/initiatives/{id}/representation")
-                        .titledBy("topic")
-                        .files(PageFiles.of("/representations/{id}", LATEST_FILES))
-                        .files(PageFiles.of("/representations/{id}/change", LATEST_FILES))
-                        .evidence(FILES));
+        return List.of(RecordType.of("representation", "operation_representation")
+                .readableBy(READERS)
+                .events("operation.representation-changed", "operation.representation-recorded")
+                .retainedAs(DECISIONS)
+                .ownedBy("initiative")
+                .page("/representations/{id}")
+                .listedOn("/initiatives/{id}/representation")
+                .titledBy("topic")
+                .files(PageFiles.of("/representations/{id}", LATEST_FILES))
+                .files(PageFiles.of("/representations/{id}/change", LATEST_FILES))
+                .evidence(FILES));
     }
 }

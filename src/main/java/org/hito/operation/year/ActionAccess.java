@@ -48,7 +48,8 @@ public class ActionAccess implements SubjectLoader<PlannedAction> {
 
     @Override
     public String page(PlannedAction subject) {
-        return "/initiatives/" + subject.year().initiative() + "/years/" + subject.year().number() + "/actions/" + subject.action().id();
+        return "/initiatives/" + subject.year().initiative() + "/years/"
+                + subject.year().number() + "/actions/" + subject.action().id();
     }
 
     /** The director and the professional report on the actions of an approved plan, while the initiative is at work. */
@@ -56,7 +57,8 @@ public class ActionAccess implements SubjectLoader<PlannedAction> {
         UUID person = people.current().id();
         boolean works = team.of(year.initiative()).stream()
                 .anyMatch(it -> it.person().equals(person) && it.role() != TeamRole.SECRETARY);
-        Permission permission = Permission.granted().unless(!works, () -> new NotAllowed("problem.only-team-tells-actions"));
+        Permission permission =
+                Permission.granted().unless(!works, () -> new NotAllowed("problem.only-team-tells-actions"));
         return goesOn(year, permission);
     }
 
@@ -66,7 +68,8 @@ public class ActionAccess implements SubjectLoader<PlannedAction> {
     }
 
     private Permission goesOn(Year year, Permission permission) {
-        return permission.unless(
+        return permission
+                .unless(
                         !initiatives.status(year.initiative()).atWork(),
                         () -> new StateMoved("problem.initiative-is." + initiatives.status(year.initiative())))
                 .unless(

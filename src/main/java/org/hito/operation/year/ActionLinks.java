@@ -44,7 +44,15 @@ public class ActionLinks {
     private final Clock clock;
     private final ActionAccess access;
 
-    ActionLinks(TellAction tell, Years years, YearActions actions, JdbcClient jdbc, CurrentActor currentActor, Trail trail, Clock clock, ActionAccess access) {
+    ActionLinks(
+            TellAction tell,
+            Years years,
+            YearActions actions,
+            JdbcClient jdbc,
+            CurrentActor currentActor,
+            Trail trail,
+            Clock clock,
+            ActionAccess access) {
         this.tell = tell;
         this.years = years;
         this.actions = actions;
@@ -125,6 +133,8 @@ public class ActionLinks {
 
     private void record(PlannedAction subject, String event) {
         YearAction action = subject.action();
-        trail.record(YearTrail.of(subject.year(), event).with("action", action.name()).with("owner", action.owner()));
+        trail.record(YearTrail.of(subject.year(), event)
+                .with("action", action.name())
+                .with("owner", action.owner()));
     }
 }

@@ -74,13 +74,12 @@ class PaperRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("year-paper", "operation_paper")
-                        .retainedAs(DECISIONS)
-                        .shownOn(PageContent.attached("/rounds/{id}", "year-paper"))
-                        .shownOn(PageContent.attached("/opinions/{id}", "year-paper"))
-                        .shownOn(this::summary)
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("year-paper", "operation_paper")
+                .retainedAs(DECISIONS)
+                .shownOn(PageContent.attached("/rounds/{id}", "year-paper"))
+                .shownOn(PageContent.attached("/opinions/{id}", "year-paper"))
+                .shownOn(this::summary)
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

@@ -20,4 +20,5 @@ public record SentProgress(
         @Nullable String note,
         @Schema(format = "date") @Nullable String end,
         @Nullable Boolean following,
-        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {}

@@ -25,9 +25,7 @@ class StartingPointRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.withoutTable("starting-point")
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.withoutTable("starting-point").comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

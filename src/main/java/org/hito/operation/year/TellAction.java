@@ -49,7 +49,17 @@ public class TellAction implements InputCommand<PlannedAction, SentProgress, Non
     private final ProgressRules rules;
     private final ReadYear read;
 
-    TellAction(Years years, YearActions actions, ActionStart start, WaitingActions waiting, WorkingDays calendar, CommunityCalendar today, Trail trail, ActionAccess access, ProgressRules rules, ReadYear read) {
+    TellAction(
+            Years years,
+            YearActions actions,
+            ActionStart start,
+            WaitingActions waiting,
+            WorkingDays calendar,
+            CommunityCalendar today,
+            Trail trail,
+            ActionAccess access,
+            ProgressRules rules,
+            ReadYear read) {
         this.years = years;
         this.actions = actions;
         this.start = start;

@@ -38,24 +38,23 @@ class YearRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("operation-year", "operation_year")
-                        .parts("operation_action")
-                        .readableBy(READERS)
-                        .events(
-                                "operation.action-did-not-wait",
-                                "operation.action-link-made",
-                                "operation.action-link-withdrawn",
-                                "operation.action-moved",
-                                "operation.action-told-by-owner",
-                                "operation.action-told",
-                                "operation.year-begun",
-                                "operation.year-closed",
-                                "operation.year-decided",
-                                "operation.year-ended")
-                        .processes(READERS, "operating-year")
-                        .otherLinks(YearRecords::links)
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("operation-year", "operation_year")
+                .parts("operation_action")
+                .readableBy(READERS)
+                .events(
+                        "operation.action-did-not-wait",
+                        "operation.action-link-made",
+                        "operation.action-link-withdrawn",
+                        "operation.action-moved",
+                        "operation.action-told-by-owner",
+                        "operation.action-told",
+                        "operation.year-begun",
+                        "operation.year-closed",
+                        "operation.year-decided",
+                        "operation.year-ended")
+                .processes(READERS, "operating-year")
+                .otherLinks(YearRecords::links)
+                .comparedBy(this::comparisons));
     }
 
     private static List<Link> links(HistoryEntry entry) {

@@ -10,7 +10,8 @@ final class YearTrail {
     private YearTrail() {}
 
     static TrailEntry of(Year year, String event) {
-        return TrailEntry.of(AuditStream.initiative(year.initiative()), event).with("year", String.valueOf(year.number()));
+        return TrailEntry.of(AuditStream.initiative(year.initiative()), event)
+                .with("year", String.valueOf(year.number()));
     }
 
     /** One that moves the year: it says how it stands from then on. */

@@ -11,16 +11,15 @@ class ContactRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("contact", "actor_contact")
-                        .events(
-                                "actor.consent-taken-back",
-                                "actor.consent-withdrawn",
-                                "actor.contact-erased",
-                                "actor.contact-recorded",
-                                "actor.earlier-contacts-erased")
-                        .referencesOrganisation("organisation")
-                        .address("/contacts/{id}")
-                        .titledByNameOf("organisation", "organisation"));
+        return List.of(RecordType.of("contact", "actor_contact")
+                .events(
+                        "actor.consent-taken-back",
+                        "actor.consent-withdrawn",
+                        "actor.contact-erased",
+                        "actor.contact-recorded",
+                        "actor.earlier-contacts-erased")
+                .referencesOrganisation("organisation")
+                .address("/contacts/{id}")
+                .titledByNameOf("organisation", "organisation"));
     }
 }

@@ -27,7 +27,12 @@ public class Contacts implements SubjectLoader<Contact> {
     private final InitiativeAccess access;
     private final Past past;
 
-    Contacts(ContactTable table, EarlierContacts earlier, Organisations organisations, InitiativeAccess access, Past past) {
+    Contacts(
+            ContactTable table,
+            EarlierContacts earlier,
+            Organisations organisations,
+            InitiativeAccess access,
+            Past past) {
         this.past = past;
         this.table = table;
         this.earlier = earlier;

@@ -25,8 +25,7 @@ import org.hito.platform.StateMoved;
         page = "/contacts/{id}/erase",
         operation = "contact_erase",
         notice = "actor.contact.erased")
-public class EraseContact
-        implements ButtonCommand<EraseContact.Request, Contact>, SubjectLoader<EraseContact.Request> {
+public class EraseContact implements ButtonCommand<EraseContact.Request, Contact>, SubjectLoader<EraseContact.Request> {
 
     /** The contact, and the legal ground that the user chose on the page. */
     public record Request(Contact contact, Ground ground) {}
@@ -80,14 +79,18 @@ public class EraseContact
     /** Administrators and auditors return to the retention page instead of the register. */
     public String pageAfter(Contact contact) {
         PersonView reader = people.current();
-        return reader.has(Role.ADMINISTRATOR) || reader.has(Role.AUDITOR) ? "/retention" : "/actors/" + contact.organisation();
+        return reader.has(Role.ADMINISTRATOR) || reader.has(Role.AUDITOR)
+                ? "/retention"
+                : "/actors/" + contact.organisation();
     }
 
     /** Users who may not erase the contact do not find it. */
     @Override
     public Permission permission(Request request) {
         return Permission.granted()
-                .unless(request.contact().status() == Contact.Status.ERASED, () -> StateMoved.slip("problem.contact-erased"));
+                .unless(
+                        request.contact().status() == Contact.Status.ERASED,
+                        () -> StateMoved.slip("problem.contact-erased"));
     }
 
     @Override

@@ -45,7 +45,12 @@ public class InviteContact implements ButtonCommand<Contact, InviteContact.Invit
     private final InitiativeAccess access;
     private final ContactMail mail;
 
-    InviteContact(ContactTable table, FirmAccounts accounts, Organisations organisations, InitiativeAccess access, ContactMail mail) {
+    InviteContact(
+            ContactTable table,
+            FirmAccounts accounts,
+            Organisations organisations,
+            InitiativeAccess access,
+            ContactMail mail) {
         this.table = table;
         this.accounts = accounts;
         this.organisations = organisations;
@@ -65,7 +70,9 @@ public class InviteContact implements ButtonCommand<Contact, InviteContact.Invit
     @Override
     public Permission permission(Contact contact) {
         return Permission.granted()
-                .unless(!invites(organisations.get(contact.organisation())), () -> new NotAllowed("problem.contact-invited-by-director"));
+                .unless(
+                        !invites(organisations.get(contact.organisation())),
+                        () -> new NotAllowed("problem.contact-invited-by-director"));
     }
 
     /** A contact who already has an account gets a new link, even if the account was closed. */

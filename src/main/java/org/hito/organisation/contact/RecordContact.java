@@ -46,7 +46,16 @@ public class RecordContact implements FormCommand<Organisation, Contact> {
     private final Trail trail;
     private final Clock clock;
 
-    RecordContact(Contacts contacts, CommunityCalendar calendar, MessageSource texts, JsonMapper json, ContactTable table, Organisations organisations, People people, Trail trail, Clock clock) {
+    RecordContact(
+            Contacts contacts,
+            CommunityCalendar calendar,
+            MessageSource texts,
+            JsonMapper json,
+            ContactTable table,
+            Organisations organisations,
+            People people,
+            Trail trail,
+            Clock clock) {
         this.contacts = contacts;
         this.calendar = calendar;
         this.texts = texts;
@@ -74,11 +83,11 @@ public class RecordContact implements FormCommand<Organisation, Contact> {
 
     @Override
     public Contact execute(Organisation subject, FormInput input) {
-        RecordContactForm form = input.validate(RecordContactForm.class, answers -> answers.notAhead("consentedOn", calendar));
+        RecordContactForm form =
+                input.validate(RecordContactForm.class, answers -> answers.notAhead("consentedOn", calendar));
         UUID organisation = subject.id();
         if (organisations.mergedInto(organisation).isPresent()) {
-            throw StateMoved.slip(
-                    "problem.merged-already", subject.name());
+            throw StateMoved.slip("problem.merged-already", subject.name());
         }
         Map<String, @Nullable String> values = new LinkedHashMap<>();
         values.put("name", form.name().strip());

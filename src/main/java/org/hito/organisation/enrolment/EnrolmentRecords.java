@@ -75,32 +75,34 @@ class EnrolmentRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("enrolment", "enrolment")
-                        .readableBy(READERS)
-                        .events(
-                                "actor.enrolment-declined",
-                                "actor.enrolment-dropped",
-                                "actor.enrolment-requested",
-                                "actor.firm-admitted",
-                                "actor.firm-eligible",
-                                "actor.firm-enrolled",
-                                "actor.firm-incomplete",
-                                "actor.firm-kept",
-                                "actor.firm-left-closed",
-                                "actor.firm-left",
-                                "actor.firm-not-eligible",
-                                "actor.firm-to-decide",
-                                "actor.identity-declared")
-                        .processes(READERS, "firm-enrolment")
-                        .ownedBy("initiative")
-                        .referencesOrganisation("organisation")
-                        .page("/enrolments/{id}")
-                        .listedOn("/initiatives/{id}/enrolments")
-                        .titledByNameOf("organisation", "organisation")
-                        .shownOn(PageContent.initiative("/initiatives/{id}/enrolments", "enrolment"))
-                        .shownOn(PageContent.known("/initiatives/{id}/enrolments", "SELECT '/actors/' || organisation FROM enrolment WHERE initiative = :id", "organisation"))
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("enrolment", "enrolment")
+                .readableBy(READERS)
+                .events(
+                        "actor.enrolment-declined",
+                        "actor.enrolment-dropped",
+                        "actor.enrolment-requested",
+                        "actor.firm-admitted",
+                        "actor.firm-eligible",
+                        "actor.firm-enrolled",
+                        "actor.firm-incomplete",
+                        "actor.firm-kept",
+                        "actor.firm-left-closed",
+                        "actor.firm-left",
+                        "actor.firm-not-eligible",
+                        "actor.firm-to-decide",
+                        "actor.identity-declared")
+                .processes(READERS, "firm-enrolment")
+                .ownedBy("initiative")
+                .referencesOrganisation("organisation")
+                .page("/enrolments/{id}")
+                .listedOn("/initiatives/{id}/enrolments")
+                .titledByNameOf("organisation", "organisation")
+                .shownOn(PageContent.initiative("/initiatives/{id}/enrolments", "enrolment"))
+                .shownOn(PageContent.known(
+                        "/initiatives/{id}/enrolments",
+                        "SELECT '/actors/' || organisation FROM enrolment WHERE initiative = :id",
+                        "organisation"))
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

@@ -94,7 +94,8 @@ public class Enrolments implements SubjectLoader<Enrolment> {
     /** The director and the professional propose and drop firms. */
     Permission permission(UUID initiative) {
         UUID person = people.current().id();
-        boolean proposes = team.of(initiative).stream().anyMatch(it -> it.person().equals(person) && it.role() != TeamRole.SECRETARY);
+        boolean proposes = team.of(initiative).stream()
+                .anyMatch(it -> it.person().equals(person) && it.role() != TeamRole.SECRETARY);
         return Permission.granted().unless(!proposes, () -> new NotAllowed("problem.enrolment-not-proposing"));
     }
 

@@ -20,8 +20,7 @@ public class NotAdmitted extends ProblemException {
     /** The sentences of all of them, one behind the other. */
     private static MessageSourceResolvable said(List<String> reasons) {
         return reasons.stream()
-                .<MessageSourceResolvable>map(it -> new DefaultMessageSourceResolvable(
-                        Eligibility.messageKey(it)))
+                .<MessageSourceResolvable>map(it -> new DefaultMessageSourceResolvable(Eligibility.messageKey(it)))
                 .reduce((one, next) ->
                         new DefaultMessageSourceResolvable(new String[] {"reason.and"}, new Object[] {one, next}))
                 .orElseGet(() -> new DefaultMessageSourceResolvable(new String[0], ""));

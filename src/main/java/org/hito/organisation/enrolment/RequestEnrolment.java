@@ -37,7 +37,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @CommandRoute(
         name = "request-enrolment",
-        summary = "Propose a firm for an initiative; the response says whether it is eligible, and if so the director gets a task",
+        summary =
+                "Propose a firm for an initiative; the response says whether it is eligible, and if so the director gets a task",
         page = "/initiatives/{id}/enrolments/new",
         api = "POST /api/initiatives/{id}/enrolments",
         operation = "enrolment_request",
@@ -59,7 +60,17 @@ public class RequestEnrolment implements FormCommand<Initiative, Enrolment> {
     private final Organisations organisations;
     private final JsonMapper json;
 
-    RequestEnrolment(EnrolmentTable table, AdmissionTable admissions, Enrolments enrolments, EnrolmentTrail trail, Processes processes, People people, Clock clock, EnrolmentCandidates candidates, Organisations organisations, JsonMapper json) {
+    RequestEnrolment(
+            EnrolmentTable table,
+            AdmissionTable admissions,
+            Enrolments enrolments,
+            EnrolmentTrail trail,
+            Processes processes,
+            People people,
+            Clock clock,
+            EnrolmentCandidates candidates,
+            Organisations organisations,
+            JsonMapper json) {
         this.table = table;
         this.admissions = admissions;
         this.enrolments = enrolments;

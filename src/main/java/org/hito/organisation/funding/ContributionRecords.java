@@ -69,7 +69,10 @@ class ContributionRecords implements RecordDeclaration {
                         .listedOn("/initiatives/{id}/funding")
                         .titledByNameOf("organisation", "organisation")
                         .linkedBy("contribution", 70, contributions::seen)
-                        .files(PageFiles.of("/contributions/{id}", """
+                        .files(
+                                PageFiles.of(
+                                        "/contributions/{id}",
+                                        """
                                 SELECT id, initiative, evidence AS files FROM contribution
                                 UNION ALL SELECT c.id, c.initiative, m.evidence
                                   FROM contribution c JOIN contribution_movement m ON m.contribution = c.id AND NOT m.undone
@@ -78,13 +81,20 @@ class ContributionRecords implements RecordDeclaration {
                         .shownOn(PageContent.compared("/projects/{id}", OF_PROJECT, ID, RECEIPT, EXPENSE))
                         .shownOn(PageContent.known("/actors/{id}", OF_ORGANISATION, ID, RECEIPT, EXPENSE))
                         .shownOn(PageContent.known("/actors/{id}/contributions", OF_ORGANISATION, ID, RECEIPT, EXPENSE))
-                        .shownOn(PageContent.known("/contributions/{id}", "SELECT '/actors/' || organisation FROM contribution WHERE id = :id", "organisation"))
-                        .shownOn(PageContent.known("/initiatives/{id}/funding", "SELECT '/actors/' || organisation FROM contribution WHERE initiative = :id", "organisation"))
-                        .shownOn(PageContent.known("/projects/{id}", "SELECT '/actors/' || organisation FROM contribution WHERE project = :id", "organisation"))
+                        .shownOn(PageContent.known(
+                                "/contributions/{id}",
+                                "SELECT '/actors/' || organisation FROM contribution WHERE id = :id",
+                                "organisation"))
+                        .shownOn(PageContent.known(
+                                "/initiatives/{id}/funding",
+                                "SELECT '/actors/' || organisation FROM contribution WHERE initiative = :id",
+                                "organisation"))
+                        .shownOn(PageContent.known(
+                                "/projects/{id}",
+                                "SELECT '/actors/' || organisation FROM contribution WHERE project = :id",
+                                "organisation"))
                         .comparedBy(this::comparisons),
-                RecordType.withoutTable("resource-plan")
-                        .readableBy(READERS)
-                        .events("actor.resources-needed"));
+                RecordType.withoutTable("resource-plan").readableBy(READERS).events("actor.resources-needed"));
     }
 
     private List<Comparison> comparisons() {

@@ -32,7 +32,15 @@ class MoveContribution {
     private final Clock clock;
     private final JsonMapper json;
 
-    MoveContribution(Contributions contributions, ProjectsFunded projects, MoneyRefusals refusals, ContributionTrail trail, CurrentActor currentActor, CommunityCalendar calendar, Clock clock, JsonMapper json) {
+    MoveContribution(
+            Contributions contributions,
+            ProjectsFunded projects,
+            MoneyRefusals refusals,
+            ContributionTrail trail,
+            CurrentActor currentActor,
+            CommunityCalendar calendar,
+            Clock clock,
+            JsonMapper json) {
         this.contributions = contributions;
         this.projects = projects;
         this.refusals = refusals;
@@ -56,7 +64,8 @@ class MoveContribution {
     Contribution record(Movement.Kind kind, Contribution contribution, FormInput input, Consumer<Movement> limit) {
         return refusals.telling(
                 () -> {
-                    MovementForm form = input.validate(MovementForm.class, answers -> wrong(kind, contribution, answers));
+                    MovementForm form =
+                            input.validate(MovementForm.class, answers -> wrong(kind, contribution, answers));
                     Movement movement = movement(kind, contribution.id(), form);
                     limit.accept(movement);
                     return contributions.move(contribution, movement, input.evidence());

@@ -28,7 +28,15 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Records what an organisation pledges to an initiative or to one of its projects. */
-@CommandRoute(name = RecordContribution.FORM, summary = "Record a contribution", page = "/initiatives/{id}/funding/new", operation = "contribution_record", notice = "funding.recorded", api = "POST /api/contributions", status = HttpStatus.CREATED, back = "/initiatives/{id}/funding")
+@CommandRoute(
+        name = RecordContribution.FORM,
+        summary = "Record a contribution",
+        page = "/initiatives/{id}/funding/new",
+        operation = "contribution_record",
+        notice = "funding.recorded",
+        api = "POST /api/contributions",
+        status = HttpStatus.CREATED,
+        back = "/initiatives/{id}/funding")
 @CommandForm(title = "funding.record", lead = "funding.record.lead", branching = true, subjectField = "initiative")
 public class RecordContribution implements FormCommand<OwnInitiatives, Contribution> {
 
@@ -43,7 +51,15 @@ public class RecordContribution implements FormCommand<OwnInitiatives, Contribut
     private final MessageSource texts;
     private final JsonMapper json;
 
-    RecordContribution(TeamAccess access, Contributions contributions, ActorRegister register, Organisations organisations, ProjectsFunded projects, CommunityCalendar calendar, MessageSource texts, JsonMapper json) {
+    RecordContribution(
+            TeamAccess access,
+            Contributions contributions,
+            ActorRegister register,
+            Organisations organisations,
+            ProjectsFunded projects,
+            CommunityCalendar calendar,
+            MessageSource texts,
+            JsonMapper json) {
         this.access = access;
         this.contributions = contributions;
         this.register = register;
@@ -77,7 +93,8 @@ public class RecordContribution implements FormCommand<OwnInitiatives, Contribut
         UUID initiative = UUID.fromString(form.initiative());
         projects.lock(form.projectId());
         projects.takes(form.projectId()).require();
-        return contributions.promise(initiative, form.projectId(), FORM, form.by(contributor(initiative, registered.orElse(typed))));
+        return contributions.promise(
+                initiative, form.projectId(), FORM, form.by(contributor(initiative, registered.orElse(typed))));
     }
 
     @Override

@@ -11,7 +11,13 @@ import org.springframework.core.annotation.Order;
 
 /** Records what was received of a contribution. Cash may exceed the pledge; a contribution in kind may not. */
 @Order(1)
-@CommandRoute(name = "record-receipt", summary = "Record a receipt of a contribution", page = "/contributions/{id}/receipts", operation = "contribution_receive", notice = "funding.receipts.noted", may = "receive")
+@CommandRoute(
+        name = "record-receipt",
+        summary = "Record a receipt of a contribution",
+        page = "/contributions/{id}/receipts",
+        operation = "contribution_receive",
+        notice = "funding.receipts.noted",
+        may = "receive")
 @CommandForm(title = "funding.receipts", lead = "funding.receipts.lead")
 public class RecordReceipt implements FormCommand<Contribution, Contribution> {
 
@@ -33,7 +39,9 @@ public class RecordReceipt implements FormCommand<Contribution, Contribution> {
     @Override
     public Permission precondition(Contribution contribution) {
         return projects.moves(contribution.project())
-                .unless(!contribution.cash() && contribution.outstanding().signum() == 0, () -> BeyondContribution.promised(contribution));
+                .unless(
+                        !contribution.cash() && contribution.outstanding().signum() == 0,
+                        () -> BeyondContribution.promised(contribution));
     }
 
     @Override

@@ -11,7 +11,13 @@ import org.springframework.core.annotation.Order;
 
 /** Records an expense from a contribution. No more can be spent than was received. */
 @Order(2)
-@CommandRoute(name = "spend-contribution", summary = "Record an expense from a contribution", page = "/contributions/{id}/spendings", operation = "contribution_spend", notice = "funding.spendings.noted", may = "spend")
+@CommandRoute(
+        name = "spend-contribution",
+        summary = "Record an expense from a contribution",
+        page = "/contributions/{id}/spendings",
+        operation = "contribution_spend",
+        notice = "funding.spendings.noted",
+        may = "spend")
 @CommandForm(title = "funding.spendings", lead = "funding.spendings.lead")
 public class SpendContribution implements FormCommand<Contribution, Contribution> {
 

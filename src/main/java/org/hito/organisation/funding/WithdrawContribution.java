@@ -15,7 +15,13 @@ import org.springframework.core.annotation.Order;
 
 /** Withdraws a pledge that will not be fulfilled. This is impossible once something has been received. */
 @Order(3)
-@CommandRoute(name = "withdraw-contribution", summary = "Withdraw a pledge, with reasons", page = "/contributions/{id}/withdraw", operation = "contribution_withdraw", may = "withdraw", notice = "funding.withdrawn")
+@CommandRoute(
+        name = "withdraw-contribution",
+        summary = "Withdraw a pledge, with reasons",
+        page = "/contributions/{id}/withdraw",
+        operation = "contribution_withdraw",
+        may = "withdraw",
+        notice = "funding.withdrawn")
 public class WithdrawContribution implements InputCommand<Contribution, SentGrounds, None> {
 
     private final ContributionTable table;
@@ -24,7 +30,8 @@ public class WithdrawContribution implements InputCommand<Contribution, SentGrou
     private final ContributionTrail trail;
     private final Clock clock;
 
-    WithdrawContribution(ContributionTable table, ProjectsFunded projects, TeamAccess access, ContributionTrail trail, Clock clock) {
+    WithdrawContribution(
+            ContributionTable table, ProjectsFunded projects, TeamAccess access, ContributionTrail trail, Clock clock) {
         this.table = table;
         this.projects = projects;
         this.access = access;

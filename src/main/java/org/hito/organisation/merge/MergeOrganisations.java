@@ -50,8 +50,11 @@ public class MergeOrganisations implements InputCommand<Organisation, SentMerge,
         check.validate();
         Set<MergeField> taken = fields(Objects.requireNonNullElse(input.take(), List.of()), check);
         check.validate();
-        UUID merged = organisations.get(Ids.of(other, "problem.actor-not-found")).id();
-        UUID primary = Optional.ofNullable(input.primaryInitiative()).flatMap(Ids::find).orElse(null);
+        UUID merged =
+                organisations.get(Ids.of(other, "problem.actor-not-found")).id();
+        UUID primary = Optional.ofNullable(input.primaryInitiative())
+                .flatMap(Ids::find)
+                .orElse(null);
         Organisation after = merge.execute(survivor.id(), merged, taken, primary, grounds);
         return new Survivor(after.id(), after.name(), merged);
     }

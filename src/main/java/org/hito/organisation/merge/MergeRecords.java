@@ -14,12 +14,11 @@ class MergeRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("merge", "organisation_alike")
-                        .parts("organisation_uncompared")
-                        .readableBy(READERS)
-                        .events("actor.left-out", "actor.merged")
-                        .events(AUDITORS, "actor.organisations-merged")
-                        .keepsOrganisation("one", "other", "organisation_uncompared.organisation"));
+        return List.of(RecordType.of("merge", "organisation_alike")
+                .parts("organisation_uncompared")
+                .readableBy(READERS)
+                .events("actor.left-out", "actor.merged")
+                .events(AUDITORS, "actor.organisations-merged")
+                .keepsOrganisation("one", "other", "organisation_uncompared.organisation"));
     }
 }

@@ -32,8 +32,6 @@ public final class ActorKindsPolicy {
                 .toList();
         return new Verdict(
                 missing,
-                missing.stream()
-                        .map(group -> "actor.kinds.missing." + group)
-                        .toList());
+                missing.stream().map(group -> "actor.kinds.missing." + group).toList());
     }
 }

@@ -34,7 +34,8 @@ public class ChangeOrganisation implements FormCommand<Organisation, Organisatio
     private final ApplicationEventPublisher events;
     private final JsonMapper json;
 
-    ChangeOrganisation(Organisations organisations, OrganisationForm form, ApplicationEventPublisher events, JsonMapper json) {
+    ChangeOrganisation(
+            Organisations organisations, OrganisationForm form, ApplicationEventPublisher events, JsonMapper json) {
         this.organisations = organisations;
         this.form = form;
         this.events = events;

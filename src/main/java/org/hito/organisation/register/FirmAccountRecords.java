@@ -28,9 +28,7 @@ class FirmAccountRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.withoutTable("firm-account")
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.withoutTable("firm-account").comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

@@ -28,14 +28,16 @@ class OrganisationForm {
     /** Locks the register first, so that a tax id cannot be given to two organisations. */
     Organisation validate(FormInput input, UUID id) {
         table.lock();
-        return input.validate(RegisterActorForm.class, answers -> wrong(answers, id)).organisation(id);
+        return input.validate(RegisterActorForm.class, answers -> wrong(answers, id))
+                .organisation(id);
     }
 
     /** Asks the user before saving whether one of the similar organisations is meant. */
     StartFormPage.Around warnOfSimilar(StartFormPage.Around page, Function<String, List<Organisation>> similarTo) {
         return page.warning(
-                "actor.similar.other",
-                data -> similarTo.apply(data.path("name").asString("")).stream().map(this::warning).toList());
+                "actor.similar.other", data -> similarTo.apply(data.path("name").asString("")).stream()
+                        .map(this::warning)
+                        .toList());
     }
 
     private StartFormPage.Around.Warning warning(Organisation similar) {

@@ -84,7 +84,9 @@ public class Organisations implements SubjectLoader<Organisation> {
     /** Whether the current user may change the register. */
     public Permission permission() {
         return Permission.granted()
-                .unless(KEEPERS.stream().noneMatch(people.current()::has), () -> new NotAllowed("problem.actor-register-not-kept"));
+                .unless(
+                        KEEPERS.stream().noneMatch(people.current()::has),
+                        () -> new NotAllowed("problem.actor-register-not-kept"));
     }
 
     public void mustBeKept() {

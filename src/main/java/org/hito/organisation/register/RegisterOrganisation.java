@@ -24,7 +24,12 @@ import org.springframework.ui.Model;
         status = HttpStatus.CREATED,
         notice = "actor.registered",
         back = "/actors")
-@CommandForm(title = "actor.register.add", lead = "actor.register.add.lead", button = "actor.register.do", backLabel = "actor.register.title", branching = true)
+@CommandForm(
+        title = "actor.register.add",
+        lead = "actor.register.add.lead",
+        button = "actor.register.do",
+        backLabel = "actor.register.title",
+        branching = true)
 public class RegisterOrganisation implements FormCommand<None, Organisation> {
 
     private final Organisations organisations;

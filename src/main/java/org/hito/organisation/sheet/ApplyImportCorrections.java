@@ -59,7 +59,9 @@ public class ApplyImportCorrections
     @Override
     public SentCorrections fromPage(Target target) {
         return new SentCorrections(
-                Boolean.parseBoolean(target.parameter("all")) ? null : taken(target.parameters().getOrDefault("take", List.of())));
+                Boolean.parseBoolean(target.parameter("all"))
+                        ? null
+                        : taken(target.parameters().getOrDefault("take", List.of())));
     }
 
     private static List<FileCorrections.Taken> taken(List<String> take) {

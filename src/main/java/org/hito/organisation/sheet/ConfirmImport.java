@@ -25,7 +25,8 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 @CommandRoute(
         name = "confirm-import",
-        summary = "Register all good lines, or none: 409 if one has been registered in the meantime, which the file then shows",
+        summary =
+                "Register all good lines, or none: 409 if one has been registered in the meantime, which the file then shows",
         page = "/actors/imports/{id}/confirm",
         api = "POST /api/actor-imports/{id}/confirm",
         operation = "import_confirm",
@@ -49,7 +50,17 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
     private final Clock clock;
     private final TransactionTemplate transaction;
 
-    ConfirmImport(ActorImports imports, Organisations organisations, BroughtFiles files, ImportProgress progress, Clashes clashes, RegisterBatch register, ImportTable table, Trail trail, Clock clock, TransactionTemplate transaction) {
+    ConfirmImport(
+            ActorImports imports,
+            Organisations organisations,
+            BroughtFiles files,
+            ImportProgress progress,
+            Clashes clashes,
+            RegisterBatch register,
+            ImportTable table,
+            Trail trail,
+            Clock clock,
+            TransactionTemplate transaction) {
         this.imports = imports;
         this.organisations = organisations;
         this.files = files;

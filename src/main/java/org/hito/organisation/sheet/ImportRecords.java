@@ -11,10 +11,9 @@ class ImportRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("actor-import", "actor_import")
-                        .events("actor.organisations-imported")
-                        .address("/actor-imports/{id}")
-                        .titledBy("file_name"));
+        return List.of(RecordType.of("actor-import", "actor_import")
+                .events("actor.organisations-imported")
+                .address("/actor-imports/{id}")
+                .titledBy("file_name"));
     }
 }

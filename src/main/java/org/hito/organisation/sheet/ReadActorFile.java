@@ -35,7 +35,20 @@ public class ReadActorFile {
     private final JsonMapper json;
     private final FormCommands commands;
 
-    ReadActorFile(SheetReader reader, SheetWords words, BroughtFiles files, ImportProgress progress, Organisations organisations, KnownLines known, FoundCorrections corrections, Clashes clashes, ImportTable table, People people, Clock clock, JsonMapper json, FormCommands commands) {
+    ReadActorFile(
+            SheetReader reader,
+            SheetWords words,
+            BroughtFiles files,
+            ImportProgress progress,
+            Organisations organisations,
+            KnownLines known,
+            FoundCorrections corrections,
+            Clashes clashes,
+            ImportTable table,
+            People people,
+            Clock clock,
+            JsonMapper json,
+            FormCommands commands) {
         this.reader = reader;
         this.words = words;
         this.files = files;
@@ -105,7 +118,8 @@ public class ReadActorFile {
 
     /** All lines but those that say what the register says already. */
     private List<ImportLine> judged(Sheet sheet, Columns columns, ImportProgress.Running running) {
-        LineCheck check = new LineCheck(commands.form(RegisterOrganisation.class, null).schema(), columns, words, json);
+        LineCheck check =
+                new LineCheck(commands.form(RegisterOrganisation.class, null).schema(), columns, words, json);
         Set<Integer> unchanged = known.of(sheet.lines(), columns);
         List<ImportLine> checked = new ArrayList<>();
         running.each(sheet.lines(), some -> some.stream()

@@ -67,12 +67,15 @@ class AsOfRoutes implements AsOfPaths {
     @Override
     public boolean isAsOf(String path) {
         return recordPages.obtain().matcher(path).matches()
-                && route(path).map(it -> it.reads && !it.todayOnly && !it.timeless).orElse(true);
+                && route(path)
+                        .map(it -> it.reads && !it.todayOnly && !it.timeless)
+                        .orElse(true);
     }
 
     @Override
     public boolean isTimeless(String path) {
-        return path.startsWith(STATIC_FILES) || route(path).filter(Route::timeless).isPresent();
+        return path.startsWith(STATIC_FILES)
+                || route(path).filter(Route::timeless).isPresent();
     }
 
     private Optional<Route> route(String path) {

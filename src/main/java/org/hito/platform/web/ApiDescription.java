@@ -129,7 +129,9 @@ class ApiDescription {
                         operation
                                 .getResponses()
                                 .addApiResponse(
-                                        "429", ApiConventions.error("Rate limit exceeded; Retry-After says when to try again"));
+                                        "429",
+                                        ApiConventions.error(
+                                                "Rate limit exceeded; Retry-After says when to try again"));
                     }
                 }));
     }

@@ -94,7 +94,9 @@ public class LinkPrefix extends AbstractTemplateHandler {
         IOpenElementTag written = tag;
         for (String link : LEADING) {
             String path = tag.getAttributeValue(link);
-            if (path != null && !tag.hasAttribute(TO_TODAY) && (ofToday ? asOf().isAsOf(place(path)) : isOfADay(path))) {
+            if (path != null
+                    && !tag.hasAttribute(TO_TODAY)
+                    && (ofToday ? asOf().isAsOf(place(path)) : isOfADay(path))) {
                 written = getContext().getModelFactory().setAttribute(written, link, onDay(path, day));
             }
         }

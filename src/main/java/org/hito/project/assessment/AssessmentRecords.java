@@ -37,17 +37,16 @@ class AssessmentRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("assessment", "project_assessment")
-                        .parts("project_flag")
-                        .readableBy(READERS)
-                        .events(
-                                "project.flags-answered",
-                                "project.gate-assessed",
-                                "project.scope-clear",
-                                "project.scope-flagged")
-                        .retainedAs(DECISIONS, "project_assessment", "project.gate-assessed")
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("assessment", "project_assessment")
+                .parts("project_flag")
+                .readableBy(READERS)
+                .events(
+                        "project.flags-answered",
+                        "project.gate-assessed",
+                        "project.scope-clear",
+                        "project.scope-flagged")
+                .retainedAs(DECISIONS, "project_assessment", "project.gate-assessed")
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

@@ -35,8 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
         api = "PUT /api/groups/{id}",
         operation = "workingGroup_change",
         notice = "project.group.changed")
-@CommandForm(title = "project.group.change",
-        lead = "project.group.change.lead")
+@CommandForm(title = "project.group.change", lead = "project.group.change.lead")
 public class ChangeWorkingGroup implements FormCommand<WorkingGroup, WorkingGroup> {
 
     private final ProjectAccess access;
@@ -49,7 +48,16 @@ public class ChangeWorkingGroup implements FormCommand<WorkingGroup, WorkingGrou
     private final Candidates candidates;
     private final JsonMapper json;
 
-    ChangeWorkingGroup(ProjectAccess access, WorkingGroups groups, Projects projects, VotersOnProject voters, People people, InboxTasks tasks, Trail trail, Candidates candidates, JsonMapper json) {
+    ChangeWorkingGroup(
+            ProjectAccess access,
+            WorkingGroups groups,
+            Projects projects,
+            VotersOnProject voters,
+            People people,
+            InboxTasks tasks,
+            Trail trail,
+            Candidates candidates,
+            JsonMapper json) {
         this.access = access;
         this.groups = groups;
         this.projects = projects;

@@ -36,8 +36,7 @@ import org.springframework.transaction.annotation.Transactional;
         status = HttpStatus.CREATED,
         notice = "project.group.formed",
         back = "/initiatives/{id}/groups")
-@CommandForm(title = "project.group",
-        lead = "project.group.lead")
+@CommandForm(title = "project.group", lead = "project.group.lead")
 public class FormWorkingGroup implements FormCommand<Initiative, WorkingGroup> {
 
     private final ProjectAccess access;
@@ -71,7 +70,10 @@ public class FormWorkingGroup implements FormCommand<Initiative, WorkingGroup> {
 
     @Override
     public WorkingGroup execute(Initiative initiative, FormInput input) {
-        return formed(initiative.id(), input.validate(FormWorkingGroupForm.class), input.form().reference());
+        return formed(
+                initiative.id(),
+                input.validate(FormWorkingGroupForm.class),
+                input.form().reference());
     }
 
     @Override

@@ -20,14 +20,13 @@ class GroupRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("group", "project_group")
-                        .readableBy(READERS)
-                        .events("project.group-changed", "project.group-closed", "project.group-formed")
-                        .ownedBy("initiative")
-                        .page("/groups/{id}")
-                        .listedOn("/initiatives/{id}/groups")
-                        .titledBy("theme")
-                        .linkedBy("group", 150, access::group));
+        return List.of(RecordType.of("group", "project_group")
+                .readableBy(READERS)
+                .events("project.group-changed", "project.group-closed", "project.group-formed")
+                .ownedBy("initiative")
+                .page("/groups/{id}")
+                .listedOn("/initiatives/{id}/groups")
+                .titledBy("theme")
+                .linkedBy("group", 150, access::group));
     }
 }

@@ -130,7 +130,9 @@ class ProjectRecords implements RecordDeclaration {
                                 "project.money-stopped",
                                 "project.spending-refused")
                         .retainedAs(MONEY)
-                        .files(PageFiles.places("""
+                        .files(
+                                PageFiles.places(
+                                        """
                                 SELECT 1, '/projects/' || p.id, s.evidence
                                 FROM project p JOIN project_spending s ON s.project = p.id WHERE p.initiative = :id
                                 """)),
@@ -159,7 +161,13 @@ class ProjectRecords implements RecordDeclaration {
                         .historyPage("/projects/{id}/history")
                         .linkedBy("project", 160, access::visible)
                         .shownOn(PageContent.list("/projects", "project", "gate", "budget", "spending"))
-                        .shownOn(PageContent.known("/initiatives/{id}/projects", "SELECT '/projects/' || id FROM project WHERE initiative = :id", "project", "gate", "budget", "spending"))
+                        .shownOn(PageContent.known(
+                                "/initiatives/{id}/projects",
+                                "SELECT '/projects/' || id FROM project WHERE initiative = :id",
+                                "project",
+                                "gate",
+                                "budget",
+                                "spending"))
                         .comparedBy(this::comparisons));
     }
 

@@ -35,8 +35,7 @@ import org.springframework.http.HttpStatus;
         operation = "spending_record",
         status = HttpStatus.CREATED,
         notice = "project.spent")
-@CommandForm(title = "project.spend",
-        lead = "project.spend.lead")
+@CommandForm(title = "project.spend", lead = "project.spend.lead")
 public class RecordSpending implements FormCommand<Project, Spending>, SubjectLoader<Project> {
 
     private final ProjectAccess access;
@@ -50,7 +49,17 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    RecordSpending(ProjectAccess access, TeamAccess team, Projects projects, ReleasedMoney money, NoMoneyToFirms noMoneyToFirms, CommunityCalendar calendar, MoneyRefusals refusals, Trail trail, CurrentActor currentActor, Clock clock) {
+    RecordSpending(
+            ProjectAccess access,
+            TeamAccess team,
+            Projects projects,
+            ReleasedMoney money,
+            NoMoneyToFirms noMoneyToFirms,
+            CommunityCalendar calendar,
+            MoneyRefusals refusals,
+            Trail trail,
+            CurrentActor currentActor,
+            Clock clock) {
         this.access = access;
         this.team = team;
         this.projects = projects;
@@ -98,7 +107,10 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
 
     @Override
     public Spending execute(Project project, FormInput input) {
-        return refusals.telling(() -> spend(project.id(), input), input.raw(), () -> ProjectTrail.of(project, "project.spending-refused"));
+        return refusals.telling(
+                () -> spend(project.id(), input),
+                input.raw(),
+                () -> ProjectTrail.of(project, "project.spending-refused"));
     }
 
     @Override

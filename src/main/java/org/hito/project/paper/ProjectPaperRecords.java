@@ -40,18 +40,24 @@ class ProjectPaperRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("project-sheet", "project_sheet")
-                        .retainedAs(DECISIONS)
-                        .files(PageFiles.onPage("/projects/{id}/sheets/{number}", """
+        return List.of(RecordType.of("project-sheet", "project_sheet")
+                .retainedAs(DECISIONS)
+                .files(
+                        PageFiles.onPage(
+                                "/projects/{id}/sheets/{number}",
+                                """
                                 SELECT content FROM project_sheet WHERE project = CAST(:id AS uuid) AND number = CAST(:number AS integer)
                                 """))
-                        .files(PageFiles.onPage("/projects/{id}/diagram/{process}/steps/{element}", "SELECT data FROM inbox_entry WHERE business_key = :id AND element = :element"))
-                        .files(PageFiles.places("""
+                .files(PageFiles.onPage(
+                        "/projects/{id}/diagram/{process}/steps/{element}",
+                        "SELECT data FROM inbox_entry WHERE business_key = :id AND element = :element"))
+                .files(
+                        PageFiles.places(
+                                """
                                 SELECT 2, '/projects/' || p.id || '/documents', e.data
                                 FROM project p JOIN inbox_entry e ON e.business_key = p.id::text WHERE p.initiative = :id
                                 """))
-                        .shownOn(this::summary));
+                .shownOn(this::summary));
     }
 
     private Optional<Summary> summary(String page) {
@@ -76,8 +82,8 @@ class ProjectPaperRecords implements RecordDeclaration {
                 .map(it -> it.item() == null
                         ? Map.entry("request", String.valueOf(it.request()))
                         : Map.entry("item", it.item().toString()))
-                .map(asked ->
-                        new Summary(AuditStream.initiative(project.initiative()), Set.of("dossier"), it -> asked.getValue()
+                .map(asked -> new Summary(
+                        AuditStream.initiative(project.initiative()), Set.of("dossier"), it -> asked.getValue()
                                 .equals(it.ids().get(asked.getKey()))));
     }
 

@@ -41,9 +41,9 @@ import tools.jackson.databind.json.JsonMapper;
         operation = "project_propose",
         status = HttpStatus.CREATED,
         back = "/initiatives/{id}/projects")
-@CommandForm(title = "project.propose",
-        lead = "project.propose.lead")
-public class ProposeProjectStart implements FormCommand<Initiative, Project>, SubjectLoader<Initiative>, ApiView<Project, ProjectView> {
+@CommandForm(title = "project.propose", lead = "project.propose.lead")
+public class ProposeProjectStart
+        implements FormCommand<Initiative, Project>, SubjectLoader<Initiative>, ApiView<Project, ProjectView> {
 
     private final ProposeProject proposeProject;
     private final ProjectAccess access;
@@ -54,7 +54,15 @@ public class ProposeProjectStart implements FormCommand<Initiative, Project>, Su
     private final NoticeOfProposal notice;
     private final ReadProject read;
 
-    ProposeProjectStart(ProposeProject proposeProject, ProjectAccess access, MessageSource texts, JsonMapper json, Initiatives initiatives, InitiativeAccess initiativeAccess, NoticeOfProposal notice, ReadProject read) {
+    ProposeProjectStart(
+            ProposeProject proposeProject,
+            ProjectAccess access,
+            MessageSource texts,
+            JsonMapper json,
+            Initiatives initiatives,
+            InitiativeAccess initiativeAccess,
+            NoticeOfProposal notice,
+            ReadProject read) {
         this.proposeProject = proposeProject;
         this.access = access;
         this.texts = texts;
@@ -136,9 +144,7 @@ public class ProposeProjectStart implements FormCommand<Initiative, Project>, Su
                         ? List.of()
                         : List.of(FieldError.of("group", "required")));
         return proposeProject.execute(
-                form.proposal(initiative),
-                form.told(),
-                input.form().form(), input.data());
+                form.proposal(initiative), form.told(), input.form().form(), input.data());
     }
 
     @Override

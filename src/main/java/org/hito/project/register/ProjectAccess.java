@@ -173,7 +173,8 @@ public class ProjectAccess {
 
     /** Those who form working groups also change and close the open ones. */
     public Permission permissionToChange(WorkingGroup group) {
-        return permissionToFormGroups(group.initiative()).unless(!group.open(), () -> new StateMoved("problem.group-closed"));
+        return permissionToFormGroups(group.initiative())
+                .unless(!group.open(), () -> new StateMoved("problem.group-closed"));
     }
 
     /** The groups of an initiative as far as the acting person is told of them: all to whoever sees its work, their own to members. */
@@ -228,9 +229,11 @@ public class ProjectAccess {
     /** Members of the team and of working groups propose projects, while the initiative is at work. Outsiders get a 404. */
     public Permission permissionToPropose(Initiative initiative) {
         return Permission.granted()
-                .unless(!mayPropose(initiative.id()), () -> access.seesMoreThanName(initiative)
-                        ? new NotAllowed("problem.only-members-propose")
-                        : new NotFound("problem.initiative-not-found"))
+                .unless(
+                        !mayPropose(initiative.id()),
+                        () -> access.seesMoreThanName(initiative)
+                                ? new NotAllowed("problem.only-members-propose")
+                                : new NotFound("problem.initiative-not-found"))
                 .and(initiative.status().work());
     }
 

@@ -11,10 +11,9 @@ class NeighbourRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("neighbour", "publication_neighbour")
-                        .events("publication.community-named", "publication.community-removed")
-                        .address("/communities/{id}")
-                        .titledBy("address"));
+        return List.of(RecordType.of("neighbour", "publication_neighbour")
+                .events("publication.community-named", "publication.community-removed")
+                .address("/communities/{id}")
+                .titledBy("address"));
     }
 }

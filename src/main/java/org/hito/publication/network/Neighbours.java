@@ -61,7 +61,10 @@ public class Neighbours {
 
     /** Only administrators add, read again and remove communities. The commands check this. */
     Permission permission() {
-        return Permission.granted().unless(!people.current().has(Role.ADMINISTRATOR), () -> new NotAllowed("problem.role-needed.ADMINISTRATOR"));
+        return Permission.granted()
+                .unless(
+                        !people.current().has(Role.ADMINISTRATOR),
+                        () -> new NotAllowed("problem.role-needed.ADMINISTRATOR"));
     }
 
     /** Names another community and reads it at once. */
@@ -76,8 +79,8 @@ public class Neighbours {
             if (!table.add(id, address, by, clock.instant())) {
                 throw StateMoved.slip("problem.community-known");
             }
-            trail.record(
-                    TrailEntry.of(AuditStream.SYSTEM, "publication.community-named").with("address", address));
+            trail.record(TrailEntry.of(AuditStream.SYSTEM, "publication.community-named")
+                    .with("address", address));
         });
         // no connection waits for a stranger
         read(table.find(id).orElseThrow(), A_DAY);

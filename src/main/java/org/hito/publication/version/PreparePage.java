@@ -55,7 +55,17 @@ public class PreparePage implements FormCommand<Initiative, PageVersion>, Subjec
     private final Clock clock;
     private final JsonMapper json;
 
-    PreparePage(Initiatives initiatives, InitiativeAccess access, KnownFigures records, KnownTexts texts, FigureChoices choices, VersionTable table, CurrentActor currentActor, CommunityCalendar calendar, Clock clock, JsonMapper json) {
+    PreparePage(
+            Initiatives initiatives,
+            InitiativeAccess access,
+            KnownFigures records,
+            KnownTexts texts,
+            FigureChoices choices,
+            VersionTable table,
+            CurrentActor currentActor,
+            CommunityCalendar calendar,
+            Clock clock,
+            JsonMapper json) {
         this.initiatives = initiatives;
         this.access = access;
         this.records = records;
@@ -97,7 +107,9 @@ public class PreparePage implements FormCommand<Initiative, PageVersion>, Subjec
 
     @Override
     public Permission precondition(Initiative it) {
-        return initiatives.status(it.id()).work()
+        return initiatives
+                .status(it.id())
+                .work()
                 .unless(
                         table.of(it.id()).stream().anyMatch(one -> one.status() == VersionStatus.TO_APPROVE),
                         () -> new StateMoved("problem.publication-waits"));

@@ -35,7 +35,14 @@ public class SubmitPage implements ButtonCommand<PageVersion, PageVersion> {
     private final VersionTrail trail;
     private final Clock clock;
 
-    SubmitPage(VersionTable table, Initiatives initiatives, InitiativeAccess access, Approvers approvers, Processes processes, VersionTrail trail, Clock clock) {
+    SubmitPage(
+            VersionTable table,
+            Initiatives initiatives,
+            InitiativeAccess access,
+            Approvers approvers,
+            Processes processes,
+            VersionTrail trail,
+            Clock clock) {
         this.table = table;
         this.initiatives = initiatives;
         this.access = access;
@@ -63,7 +70,10 @@ public class SubmitPage implements ButtonCommand<PageVersion, PageVersion> {
         Instant now = clock.instant();
         table.turn(it.id(), VersionStatus.TO_APPROVE, null, now, null);
         trail.record("publication.submitted", it, now);
-        processes.start(PROCESS, it.id().toString(), Map.of("initiativeId", it.initiative().toString()));
+        processes.start(
+                PROCESS,
+                it.id().toString(),
+                Map.of("initiativeId", it.initiative().toString()));
         return table.get(it.id());
     }
 }

@@ -42,17 +42,16 @@ class VersionRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("publication", "publication_version")
-                        .readableBy(READERS)
-                        .events(
-                                "publication.published",
-                                "publication.returned",
-                                "publication.submitted",
-                                "publication.withdrawn")
-                        .processes(READERS, "page-approval")
-                        .listedOn("/initiatives/{id}/publications")
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("publication", "publication_version")
+                .readableBy(READERS)
+                .events(
+                        "publication.published",
+                        "publication.returned",
+                        "publication.submitted",
+                        "publication.withdrawn")
+                .processes(READERS, "page-approval")
+                .listedOn("/initiatives/{id}/publications")
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

@@ -51,7 +51,16 @@ public class WithdrawPage implements ButtonCommand<PageVersion, PageVersion> {
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    WithdrawPage(VersionTable table, Initiatives initiatives, InitiativeAccess access, Approvers approvers, People people, Processes processes, VersionTrail trail, CurrentActor currentActor, Clock clock) {
+    WithdrawPage(
+            VersionTable table,
+            Initiatives initiatives,
+            InitiativeAccess access,
+            Approvers approvers,
+            People people,
+            Processes processes,
+            VersionTrail trail,
+            CurrentActor currentActor,
+            Clock clock) {
         this.table = table;
         this.initiatives = initiatives;
         this.access = access;
@@ -66,7 +75,9 @@ public class WithdrawPage implements ButtonCommand<PageVersion, PageVersion> {
     @Override
     public Permission permission(PageVersion it) {
         boolean answerable = people.current().has(Role.ADMINISTRATOR) || approvers.answers(it);
-        Permission permission = answerable ? Permission.granted() : access.permission(initiatives.get(it.initiative()), TeamRole.DIRECTOR);
+        Permission permission = answerable
+                ? Permission.granted()
+                : access.permission(initiatives.get(it.initiative()), TeamRole.DIRECTOR);
         return permission.unless(!standing(it), () -> new StateMoved("problem.publication-is." + it.status()));
     }
 

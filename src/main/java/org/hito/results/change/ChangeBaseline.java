@@ -36,8 +36,7 @@ import org.springframework.core.annotation.Order;
         operation = "indicator_change",
         may = "change",
         notice = "results.change.noted")
-@CommandForm(title = "results.change",
-        lead = "results.change.lead")
+@CommandForm(title = "results.change", lead = "results.change.lead")
 public class ChangeBaseline implements FormCommand<Indicator, None> {
 
     private final BaselineChanges changes;
@@ -50,7 +49,16 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
     private final Clock clock;
     private final TeamAccess access;
 
-    ChangeBaseline(BaselineChanges changes, BaselineQuestion question, Initiatives initiatives, PutToVote council, Trail trail, CurrentActor currentActor, CommunityCalendar calendar, Clock clock, TeamAccess access) {
+    ChangeBaseline(
+            BaselineChanges changes,
+            BaselineQuestion question,
+            Initiatives initiatives,
+            PutToVote council,
+            Trail trail,
+            CurrentActor currentActor,
+            CommunityCalendar calendar,
+            Clock clock,
+            TeamAccess access) {
         this.changes = changes;
         this.question = question;
         this.initiatives = initiatives;

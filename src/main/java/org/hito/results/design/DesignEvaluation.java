@@ -35,8 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "design_change",
         notice = "results.design.saved",
         back = "/initiatives/{id}/results/design")
-@CommandForm(title = "results.design.title",
-        button = "results.design.do")
+@CommandForm(title = "results.design.title", button = "results.design.do")
 public class DesignEvaluation implements FormCommand<Initiative, EvaluationDesign> {
 
     private final EvaluationDesigns designs;
@@ -49,7 +48,16 @@ public class DesignEvaluation implements FormCommand<Initiative, EvaluationDesig
     private final JsonMapper json;
     private final Clock clock;
 
-    DesignEvaluation(EvaluationDesigns designs, Indicators indicators, TeamAccess team, People people, Trail trail, Amounts amounts, Moments moments, JsonMapper json, Clock clock) {
+    DesignEvaluation(
+            EvaluationDesigns designs,
+            Indicators indicators,
+            TeamAccess team,
+            People people,
+            Trail trail,
+            Amounts amounts,
+            Moments moments,
+            JsonMapper json,
+            Clock clock) {
         this.designs = designs;
         this.indicators = indicators;
         this.team = team;

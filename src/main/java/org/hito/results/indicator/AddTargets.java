@@ -22,8 +22,7 @@ import org.springframework.core.annotation.Order;
         operation = "indicator_aim",
         may = "aim",
         notice = "results.aim.noted")
-@CommandForm(title = "results.aim",
-        lead = "results.aim.lead")
+@CommandForm(title = "results.aim", lead = "results.aim.lead")
 public class AddTargets implements FormCommand<Indicator, None> {
 
     private final IndicatorTable table;
@@ -45,7 +44,9 @@ public class AddTargets implements FormCommand<Indicator, None> {
 
     @Override
     public None execute(Indicator indicator, FormInput input) {
-        List<Target> targets = input.validate(AddTargetsForm.class, answers -> TargetDays.after(last(indicator), answers)).targets();
+        List<Target> targets = input.validate(
+                        AddTargetsForm.class, answers -> TargetDays.after(last(indicator), answers))
+                .targets();
         Series running = indicator.running();
         table.aim(indicator.id(), running.number(), running.targets().size(), targets);
         trail.aimed(indicator, targets);

@@ -40,9 +40,7 @@ import tools.jackson.databind.node.ObjectNode;
         status = HttpStatus.CREATED,
         notice = "results.defined",
         back = "/initiatives/{id}/results")
-@CommandForm(title = "results.define",
-        lead = "results.define.lead",
-        branching = true)
+@CommandForm(title = "results.define", lead = "results.define.lead", branching = true)
 public class DefineIndicator implements FormCommand<Initiative, Indicator>, SubjectLoader<Initiative> {
     private static final Pattern UNIT = Pattern.compile("\\(([^()]{1,60})\\)$");
 
@@ -55,7 +53,15 @@ public class DefineIndicator implements FormCommand<Initiative, Indicator>, Subj
     private final JsonMapper json;
     private final InitiativeAccess initiatives;
 
-    DefineIndicator(TeamAccess access, Responsible responsible, IndicatorTable table, IndicatorTrail trail, CommunityCalendar calendar, Clock clock, JsonMapper json, InitiativeAccess initiatives) {
+    DefineIndicator(
+            TeamAccess access,
+            Responsible responsible,
+            IndicatorTable table,
+            IndicatorTrail trail,
+            CommunityCalendar calendar,
+            Clock clock,
+            JsonMapper json,
+            InitiativeAccess initiatives) {
         this.access = access;
         this.responsible = responsible;
         this.table = table;

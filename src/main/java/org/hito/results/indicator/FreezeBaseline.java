@@ -20,8 +20,7 @@ import org.springframework.core.annotation.Order;
         operation = "indicator_freeze",
         may = "freeze",
         notice = "results.baseline.noted")
-@CommandForm(title = "results.baseline",
-        lead = "results.baseline.lead")
+@CommandForm(title = "results.baseline", lead = "results.baseline.lead")
 public class FreezeBaseline implements FormCommand<Indicator, None> {
 
     private final IndicatorTable table;
@@ -49,7 +48,9 @@ public class FreezeBaseline implements FormCommand<Indicator, None> {
 
     @Override
     public None execute(Indicator indicator, FormInput input) {
-        Baseline baseline = input.validate(FreezeBaselineForm.class, answers -> answers.notAhead("baselineDate", calendar)).read();
+        Baseline baseline = input.validate(
+                        FreezeBaselineForm.class, answers -> answers.notAhead("baselineDate", calendar))
+                .read();
         table.freeze(indicator.id(), indicator.running().number(), baseline);
         trail.frozen(indicator, baseline);
         return None.NONE;

@@ -55,7 +55,17 @@ public class RecordLines implements InputCommand<Initiative, RecordLines.SentLin
     private final Clock clock;
     private final InputChecks checks;
 
-    RecordLines(Indicators indicators, LinesOfText lines, JudgeLines judge, RecordMeasurement record, FirmValues firms, TeamAccess access, CurrentActor currentActor, Trail trail, Clock clock, InputChecks checks) {
+    RecordLines(
+            Indicators indicators,
+            LinesOfText lines,
+            JudgeLines judge,
+            RecordMeasurement record,
+            FirmValues firms,
+            TeamAccess access,
+            CurrentActor currentActor,
+            Trail trail,
+            Clock clock,
+            InputChecks checks) {
         this.indicators = indicators;
         this.lines = lines;
         this.judge = judge;
@@ -80,7 +90,9 @@ public class RecordLines implements InputCommand<Initiative, RecordLines.SentLin
      * @param text a line for each value: indicator, day, value and source, separated by tabs or semicolons
      * @param others unknown keys
      */
-    public record SentLines(@Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}
+    public record SentLines(
+            @Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+            implements ExtraKeys {}
 
     public record Recorded(int recorded) {}
 

@@ -42,8 +42,7 @@ import tools.jackson.databind.node.ObjectNode;
         may = "measure",
         notice = "results.measurements.noted",
         status = HttpStatus.CREATED)
-@CommandForm(title = "results.measurements",
-        lead = "results.measurements.lead")
+@CommandForm(title = "results.measurements", lead = "results.measurements.lead")
 public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
 
     private final Measurements measurements;
@@ -57,7 +56,17 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
     private final TeamAccess access;
     private final Indicators indicators;
 
-    RecordMeasurement(Measurements measurements, MeasurementCorrections corrections, LateMeasurements late, Trail trail, CurrentActor currentActor, CommunityCalendar calendar, Clock clock, JsonMapper json, TeamAccess access, Indicators indicators) {
+    RecordMeasurement(
+            Measurements measurements,
+            MeasurementCorrections corrections,
+            LateMeasurements late,
+            Trail trail,
+            CurrentActor currentActor,
+            CommunityCalendar calendar,
+            Clock clock,
+            JsonMapper json,
+            TeamAccess access,
+            Indicators indicators) {
         this.measurements = measurements;
         this.corrections = corrections;
         this.late = late;

@@ -22,7 +22,9 @@ import org.jspecify.annotations.Nullable;
 public class RecordValidLines implements InputCommand<Initiative, RecordValidLines.SentText, RecordValidLines.TakenIn> {
 
     /** @param others unknown keys */
-    public record SentText(@Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}
+    public record SentText(
+            @Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+            implements ExtraKeys {}
 
     /** @param left the invalid lines below their headings; empty if all lines were recorded */
     public record TakenIn(int recorded, String left) {}

@@ -57,34 +57,33 @@ class ResultRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("indicator", "results_indicator")
-                        .parts("results_measurement", "results_firm_value")
-                        .readableBy(READERS)
-                        .events(
-                                "results.baseline-change-adopted",
-                                "results.baseline-change-asked",
-                                "results.baseline-change-refused",
-                                "results.baseline-frozen",
-                                "results.evaluation-design-changed",
-                                "results.evaluation-designed",
-                                "results.firms-measured",
-                                "results.indicator-defined",
-                                "results.measured",
-                                "results.measurement-corrected",
-                                "results.starting-point-frozen",
-                                "results.targets-added")
-                        .processes(READERS, "indicator-measurement")
-                        .ownedBy("initiative")
-                        .referencesOrganisation("results_firm_value.organisation")
-                        .page("/indicators/{id}")
-                        .listedOn("/initiatives/{id}/results")
-                        .titledBy("name")
-                        .linkedBy(EntryLinks.idOrSubject("indicator", "results."), 100, indicatorList::seen)
-                        .files(PageFiles.of("/indicators/{id}", FILES))
-                        .evidence(FILES)
-                        .shownOn(PageContent.initiative("/initiatives/{id}/results", INDICATOR, MEASUREMENT))
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("indicator", "results_indicator")
+                .parts("results_measurement", "results_firm_value")
+                .readableBy(READERS)
+                .events(
+                        "results.baseline-change-adopted",
+                        "results.baseline-change-asked",
+                        "results.baseline-change-refused",
+                        "results.baseline-frozen",
+                        "results.evaluation-design-changed",
+                        "results.evaluation-designed",
+                        "results.firms-measured",
+                        "results.indicator-defined",
+                        "results.measured",
+                        "results.measurement-corrected",
+                        "results.starting-point-frozen",
+                        "results.targets-added")
+                .processes(READERS, "indicator-measurement")
+                .ownedBy("initiative")
+                .referencesOrganisation("results_firm_value.organisation")
+                .page("/indicators/{id}")
+                .listedOn("/initiatives/{id}/results")
+                .titledBy("name")
+                .linkedBy(EntryLinks.idOrSubject("indicator", "results."), 100, indicatorList::seen)
+                .files(PageFiles.of("/indicators/{id}", FILES))
+                .evidence(FILES)
+                .shownOn(PageContent.initiative("/initiatives/{id}/results", INDICATOR, MEASUREMENT))
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

@@ -55,11 +55,12 @@ class AnswerRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("answer", "inbox_entry")
-                        .events(ReadRule.FORM, "task.corrected")
-                        .files(PageFiles.onPage("/initiatives/{id}/diagram/{process}/steps/{element}", "SELECT data FROM inbox_entry WHERE initiative = CAST(:id AS uuid) AND element = :element"))
-                        .comparedBy(this::comparisons));
+        return List.of(RecordType.of("answer", "inbox_entry")
+                .events(ReadRule.FORM, "task.corrected")
+                .files(PageFiles.onPage(
+                        "/initiatives/{id}/diagram/{process}/steps/{element}",
+                        "SELECT data FROM inbox_entry WHERE initiative = CAST(:id AS uuid) AND element = :element"))
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {
@@ -136,7 +137,9 @@ class AnswerRecords implements RecordDeclaration {
         }
 
         private Row placed(Row row) {
-            return row.stream().equals(AuditStream.SYSTEM) ? new Row(row.stream(), row.ids(), row.values(), SYSTEM) : row;
+            return row.stream().equals(AuditStream.SYSTEM)
+                    ? new Row(row.stream(), row.ids(), row.values(), SYSTEM)
+                    : row;
         }
 
         @Override

@@ -80,10 +80,9 @@ class SealedModels implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.withoutTable("model")
-                        .events("job.stuck", "model.deployed", "model.sealed")
-                        .checkedBy(this::others));
+        return List.of(RecordType.withoutTable("model")
+                .events("job.stuck", "model.deployed", "model.sealed")
+                .checkedBy(this::others));
     }
 
     /** @param seq of the entry that says it */

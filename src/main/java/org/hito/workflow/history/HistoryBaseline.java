@@ -81,7 +81,8 @@ class HistoryBaseline implements SmartLifecycle {
     private void record(List<EngineRow> rows) {
         for (int i = 0; i < rows.size(); i += ROWS_PER_ENTRY) {
             List<EngineRow> some = rows.subList(i, Math.min(i + ROWS_PER_ENTRY, rows.size()));
-            trail.record(TrailEntry.of(AuditStream.SYSTEM, LoggedHistory.BASELINE).with("count", some.size()));
+            trail.record(
+                    TrailEntry.of(AuditStream.SYSTEM, LoggedHistory.BASELINE).with("count", some.size()));
             some.forEach(history::attach);
         }
     }

@@ -71,6 +71,7 @@ record FormCommandHandler<S, R>(
                 page.branching(),
                 new StartFormPage.Around.Crumb(definition.back(subject, target).path(), backLabel),
                 definition.subjects().initiative(subject));
-        return new Visit<>(target, subject, form, FormCommands.command(definition).layout(standard, subject, model));
+        return new Visit<>(
+                target, subject, form, FormCommands.command(definition).layout(standard, subject, model));
     }
 }

@@ -31,7 +31,9 @@ class FormCommandRoutes implements SmartInitializingSingleton {
 
     @Override
     public void afterSingletonsInstantiated() {
-        commands.all().stream().filter(it -> it.command() instanceof FormCommand).forEach(this::register);
+        commands.all().stream()
+                .filter(it -> it.command() instanceof FormCommand)
+                .forEach(this::register);
     }
 
     private void register(CommandDefinition<?, ?> definition) {

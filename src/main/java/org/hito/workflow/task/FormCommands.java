@@ -14,7 +14,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-
 /** Prepares the forms of {@link FormCommand}s and runs these commands. */
 @Component
 public class FormCommands {
@@ -68,7 +67,8 @@ public class FormCommands {
     public TaskForms.Handed form(String formId, @Nullable UUID subject, boolean toFillIn) {
         NotFound missing = null;
         for (CommandDefinition<?, ?> definition : commands.all()) {
-            if (definition.command() instanceof FormCommand && definition.route().name().equals(formId)) {
+            if (definition.command() instanceof FormCommand
+                    && definition.route().name().equals(formId)) {
                 try {
                     return form(definition, Target.of(subject), toFillIn);
                 } catch (NotFound notThisOne) {

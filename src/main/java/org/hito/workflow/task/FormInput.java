@@ -11,7 +11,6 @@ import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-
 /** The answers that were submitted to a {@link FormCommand}. */
 public final class FormInput {
 
@@ -58,7 +57,8 @@ public final class FormInput {
     /** For a form whose options depend on the answers: validates against a variant that the command has derived from them. */
     public <F> F validate(
             TaskForms.Handed variant, ObjectNode answers, Class<F> type, Function<Answers, List<FieldError>> rules) {
-        FormSubmission.Accepted valid = submission.accept(variant.schema(), answers, variant.initial(), initiative, rules);
+        FormSubmission.Accepted valid =
+                submission.accept(variant.schema(), answers, variant.initial(), initiative, rules);
         accepted = valid;
         precondition.get().require();
         return submission.read(valid.data(), type);

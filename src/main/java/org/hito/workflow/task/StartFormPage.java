@@ -117,12 +117,34 @@ public class StartFormPage {
 
         /** The same page with other message keys. */
         public Around texts(String otherTitle, @Nullable String otherLead, String otherButton) {
-            return new Around(otherTitle, otherLead, otherButton, about, path, branching, back, initiative, warnings, anyway, drafts);
+            return new Around(
+                    otherTitle,
+                    otherLead,
+                    otherButton,
+                    about,
+                    path,
+                    branching,
+                    back,
+                    initiative,
+                    warnings,
+                    anyway,
+                    drafts);
         }
 
         /** The same page with another link back. */
         public Around back(String page, String text) {
-            return new Around(title, lead, button, about, path, branching, new Crumb(page, text), initiative, warnings, anyway, drafts);
+            return new Around(
+                    title,
+                    lead,
+                    button,
+                    about,
+                    path,
+                    branching,
+                    new Crumb(page, text),
+                    initiative,
+                    warnings,
+                    anyway,
+                    drafts);
         }
 
         public Around keepingDraftsAt(String place) {

@@ -31,7 +31,6 @@ class TaskRecords implements RecordDeclaration {
                         .address("/tasks/{id}")
                         .files(PageFiles.onPage("/tasks/{task}", FILES)
                                 .ofInitiative("SELECT initiative FROM inbox_task WHERE id = :task")),
-                RecordType.withoutTable("process-history")
-                        .events("audit.earlier-steps-recorded"));
+                RecordType.withoutTable("process-history").events("audit.earlier-steps-recorded"));
     }
 }

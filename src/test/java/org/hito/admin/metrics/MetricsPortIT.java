@@ -62,7 +62,10 @@ class MetricsPortIT {
         metrics.open();
         try {
             String text = get(metrics.address(), "/metrics");
-            assertThat(Pattern.compile("(?m)^(\\w+) \\d").matcher(text).results().map(it -> it.group(1)))
+            assertThat(Pattern.compile("(?m)^(\\w+) \\d")
+                            .matcher(text)
+                            .results()
+                            .map(it -> it.group(1)))
                     .containsExactlyInAnyOrder(
                             "hito_checkpoint_age_seconds",
                             "hito_connections",

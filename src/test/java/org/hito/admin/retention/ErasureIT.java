@@ -121,9 +121,9 @@ class ErasureIT {
                             .forEach(it -> jdbc.sql("UPDATE initiative SET name = ? WHERE id = ?")
                                     .params(it, stage.initiative())
                                     .update());
-                    trail.record(
-                            TrailEntry.of(AuditStream.initiative(stage.initiative()), "initiative.registration-corrected")
-                                    .with("registeredName", "Sin nadie, " + mail));
+                    trail.record(TrailEntry.of(
+                                    AuditStream.initiative(stage.initiative()), "initiative.registration-corrected")
+                            .with("registeredName", "Sin nadie, " + mail));
                     jdbc.sql("UPDATE creation_registration SET corrected_by = ? WHERE initiative = ?")
                             .params(admin, stage.initiative())
                             .update();

@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.hito.command.Commands;
 import org.hito.command.Target;
-import org.hito.identity.erasure.CaseHolds;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
@@ -85,7 +84,9 @@ class OldStepsIT {
 
         clock.moveTo(now.plus(Duration.ofDays(731)));
         UUID admin = as.view("admin").id();
-        UUID hold = community.as(admin, () -> runner.run(SetRetentionHold.class, Target.of((UUID) null), new SetRetentionHold.NewHold(null, "Caso 12")).id());
+        UUID hold = community.as(admin, () -> runner.run(
+                        SetRetentionHold.class, Target.of((UUID) null), new SetRetentionHold.NewHold(null, "Caso 12"))
+                .id());
         steps.move();
         assertThat(count("engine_kept_process"))
                 .as("while a case holds everything")

@@ -67,11 +67,11 @@ class DeclarationsTest {
 
         assertThat(lookup.titles(List.of(unknown))).isEmpty();
         assertThat(files.pageOf(unknown, unknown.toString())).isEmpty();
-        assertThat(types.all()).isNotEmpty().allSatisfy(it -> assertThat(lookup.initiative(it, unknown)).isEmpty());
-        assertThat(types.all(Evidence.class))
-                .isNotEmpty()
-                .allSatisfy(it -> assertThat(texts("SELECT initiative::text || files::text FROM (%s) it LIMIT 0".formatted(it.query())))
-                        .isEmpty());
+        assertThat(types.all()).isNotEmpty().allSatisfy(it -> assertThat(lookup.initiative(it, unknown))
+                .isEmpty());
+        assertThat(types.all(Evidence.class)).isNotEmpty().allSatisfy(it -> assertThat(
+                        texts("SELECT initiative::text || files::text FROM (%s) it LIMIT 0".formatted(it.query())))
+                .isEmpty());
         assertThat(types.all(PageContent.class))
                 .filteredOn(it -> it.query() != null)
                 .isNotEmpty()

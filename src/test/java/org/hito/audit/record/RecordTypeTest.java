@@ -82,8 +82,8 @@ class RecordTypeTest {
 
     @Test
     void whatDeclaresNoRuleIsForAuditorsOnly() {
-        RecordTypes types = new RecordTypes(
-                List.of(VISIT, RecordType.withoutTable("other").events("test.without-rule")));
+        RecordTypes types =
+                new RecordTypes(List.of(VISIT, RecordType.withoutTable("other").events("test.without-rule")));
 
         assertThat(types.readRule(entry("test.visited"))).isEqualTo(ReadRule.TEAM);
         assertThat(types.readRule(entry("test.without-rule"))).isEqualTo(ReadRule.AUDITORS);

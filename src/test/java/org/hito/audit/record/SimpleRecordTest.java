@@ -30,7 +30,8 @@ class SimpleRecordTest {
     private record Notice(UUID id, UUID initiative, String text, LocalDate day, int reach, List<String> files) {}
 
     /** Borrows an existing table. Nothing is committed. */
-    private static final RecordType<Notice> NOTICE = RecordType.simple("notice", "operation_communication", Notice::initiative)
+    private static final RecordType<Notice> NOTICE = RecordType.simple(
+                    "notice", "operation_communication", Notice::initiative)
             .page("/notices/{id}")
             .events(EVENT)
             .identifiedBy("notice", Notice::id)
@@ -67,31 +68,35 @@ class SimpleRecordTest {
         Notice missing = notice(UUID.randomUUID(), stage, 3);
         RecordCheck check = checkOf(NOTICE);
 
-        scene.as(stage.director(), () -> transaction.execute(status -> {
-            status.setRollbackOnly();
-            insert(stored, stage);
-            assertThat(differences(check, stage)).as("a row without an entry").hasSize(4);
+        scene.as(
+                stage.director(),
+                () -> transaction.execute(status -> {
+                    status.setRollbackOnly();
+                    insert(stored, stage);
+                    assertThat(differences(check, stage))
+                            .as("a row without an entry")
+                            .hasSize(4);
 
-            log(stored);
-            assertThat(differences(check, stage)).isEmpty();
+                    log(stored);
+                    assertThat(differences(check, stage)).isEmpty();
 
-            log(notice(stored.id(), stage, 40));
-            assertThat(differences(check, stage))
-                    .extracting(Difference::field, Difference::trail, Difference::table, Difference::path)
-                    .containsExactly(tuple("reach", "40", "12", "/notices/" + stored.id()));
-            log(stored);
+                    log(notice(stored.id(), stage, 40));
+                    assertThat(differences(check, stage))
+                            .extracting(Difference::field, Difference::trail, Difference::table, Difference::path)
+                            .containsExactly(tuple("reach", "40", "12", "/notices/" + stored.id()));
+                    log(stored);
 
-            assertThat(differences(checkOf(NOTICE.audited("audience", "audience", Notice::text)), stage))
-                    .as("a field that was added after the entry was written")
-                    .isEmpty();
+                    assertThat(differences(checkOf(NOTICE.audited("audience", "audience", Notice::text)), stage))
+                            .as("a field that was added after the entry was written")
+                            .isEmpty();
 
-            log(missing);
-            assertThat(differences(check, stage))
-                    .as("an entry without a row")
-                    .isNotEmpty()
-                    .allMatch(it -> it.ids().containsValue(missing.id().toString()) && it.table() == null);
-            return stage;
-        }));
+                    log(missing);
+                    assertThat(differences(check, stage))
+                            .as("an entry without a row")
+                            .isNotEmpty()
+                            .allMatch(it -> it.ids().containsValue(missing.id().toString()) && it.table() == null);
+                    return stage;
+                }));
     }
 
     private static Notice notice(UUID id, Stage stage, int reach) {
@@ -123,7 +128,8 @@ class SimpleRecordTest {
         AutowiredAnnotationBeanPostProcessor constructors = new AutowiredAnnotationBeanPostProcessor();
         constructors.setBeanFactory(beans);
         beans.addBeanPostProcessor(constructors);
-        beans.registerSingleton("declaredComparisons", new DeclaredComparisons(new RecordTypes(List.of(type)), rows, jdbc));
+        beans.registerSingleton(
+                "declaredComparisons", new DeclaredComparisons(new RecordTypes(List.of(type)), rows, jdbc));
         return beans.createBean(RecordCheck.class);
     }
 }

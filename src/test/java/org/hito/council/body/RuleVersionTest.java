@@ -195,8 +195,7 @@ class RuleVersionTest {
     private UUID body(Before council, BodyKind kind) {
         return scene.as(
                 council.admin(),
-                () -> councils.addBody(
-                        kind, kind + " " + UUID.randomUUID(), CouncilRule.SIMPLE, council.initiative()));
+                () -> councils.addBody(kind, kind + " " + UUID.randomUUID(), CouncilRule.SIMPLE, council.initiative()));
     }
 
     private void decide(Before council, UUID item) {

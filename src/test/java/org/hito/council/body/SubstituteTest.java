@@ -244,7 +244,8 @@ class SubstituteTest {
     void a_submitter_stands_in_for_nobody() {
         Before council = scene.council(3, Rules.withSubstitutes(), List.of());
         scene.run(
-                council.admin(), () -> councils.giveSubstitute(council.seats().get(1), council.director(), SINCE, null));
+                council.admin(),
+                () -> councils.giveSubstitute(council.seats().get(1), council.director(), SINCE, null));
         again(council);
         assertThat(scene.last(council).roll().get(1).substitute()).isNull();
         assertThat(scene.last(council).roll().get(1).mayVote()).isTrue();

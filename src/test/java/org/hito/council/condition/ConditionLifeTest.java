@@ -256,7 +256,8 @@ class ConditionLifeTest {
         for (int member : List.of(0, 1)) {
             scene.vote(council, member, Vote.APPROVE_WITH_CONDITIONS);
         }
-        UUID item = scene.as(council.director(), () -> councils.askBody(only(council).id(), null, "La ley ya no lo pide"));
+        UUID item = scene.as(
+                council.director(), () -> councils.askBody(only(council).id(), null, "La ley ya no lo pide"));
 
         assertThat(scene.last(item).seatOf(recused).orElseThrow().recused()).isTrue();
         assertThat(scene.last(item).item().text()).contains("La ley ya no lo pide");

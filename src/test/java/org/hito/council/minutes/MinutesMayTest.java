@@ -74,10 +74,20 @@ class MinutesMayTest {
             community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
         }
         if (state == State.SIGNED_BY_CHAIR || state == State.SIGNED) {
-            community.run(council.chair(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, "Firmo.", null)));
+            community.run(
+                    council.chair(),
+                    () -> runner.run(
+                            SignMinutes.class,
+                            Target.of(id),
+                            new SentSignature(MinutesScene.PASSWORD, "Firmo.", null)));
         }
         if (state == State.SIGNED) {
-            community.run(council.secretary(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, "Firmo.", null)));
+            community.run(
+                    council.secretary(),
+                    () -> runner.run(
+                            SignMinutes.class,
+                            Target.of(id),
+                            new SentSignature(MinutesScene.PASSWORD, "Firmo.", null)));
         }
         Map.of(
                         "chair", council.chair(),

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.Target;
-import org.hito.council.body.GiveSubstitute;
 import org.hito.council.minutes.MinutesScene.Council;
 import org.hito.council.round.CastBallot;
 import org.hito.council.round.CastBallot.Said;
@@ -124,7 +123,12 @@ class MinutesOfSessionTest {
         vote(first, substitute, conditions("Sumar dos universidades", LocalDate.of(2027, 6, 1)));
         vote(first, council.members().get(4), conditions("Firmar el convenio", LocalDate.of(2027, 5, 3)));
         counted(first, 1);
-        community.run(council.members().get(1), () -> runner.run(AddRemark.class, Target.of(session), new SentWords(null, null, "Pido que conste mi apoyo.", null, null, null)));
+        community.run(
+                council.members().get(1),
+                () -> runner.run(
+                        AddRemark.class,
+                        Target.of(session),
+                        new SentWords(null, null, "Pido que conste mi apoyo.", null, null, null)));
         point(2);
         for (int member : List.of(0, 1, 2, 4)) {
             vote(second, council.members().get(member), new Said(Vote.RETURN, "Falta el mapa", List.of()));
@@ -140,8 +144,14 @@ class MinutesOfSessionTest {
         byte[] draft = paper.of(as(council.chair(), id), "es");
         assertThat(paper.of(as(council.chair(), id), "es")).isEqualTo(draft);
         community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
-        community.run(council.chair(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, "Así fue.", null)));
-        community.run(council.secretary(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, "Doy fe.", null)));
+        community.run(
+                council.chair(),
+                () -> runner.run(
+                        SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, "Así fue.", null)));
+        community.run(
+                council.secretary(),
+                () -> runner.run(
+                        SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, "Doy fe.", null)));
 
         Minutes minutes = as(council.chair(), id);
         byte[] pdf = paper.of(minutes, "es");
@@ -189,12 +199,16 @@ class MinutesOfSessionTest {
     }
 
     private void point(int number) {
-        community.run(council.secretary(), () -> runner.run(OpenPoint.class, Target.of(session).with("number", number), SentWords.NONE));
+        community.run(
+                council.secretary(),
+                () -> runner.run(OpenPoint.class, Target.of(session).with("number", number), SentWords.NONE));
     }
 
     private void counted(Round of, int number) {
         if (voted(of).open()) {
-            community.run(council.chair(), () -> runner.run(CountPoint.class, Target.of(session).with("number", number)));
+            community.run(
+                    council.chair(),
+                    () -> runner.run(CountPoint.class, Target.of(session).with("number", number)));
         }
     }
 

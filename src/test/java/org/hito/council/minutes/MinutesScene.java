@@ -59,7 +59,17 @@ public class MinutesScene {
     private final ApplicationEventPublisher events;
     private final CouncilCommands councils;
 
-    MinutesScene(Community community, JdbcClient jdbc, OpenItem openItem, Processes processes, Initiatives initiatives, RoundList rounds, CastBallot castBallot, HandMadeRecords records, ApplicationEventPublisher events, CouncilCommands councils) {
+    MinutesScene(
+            Community community,
+            JdbcClient jdbc,
+            OpenItem openItem,
+            Processes processes,
+            Initiatives initiatives,
+            RoundList rounds,
+            CastBallot castBallot,
+            HandMadeRecords records,
+            ApplicationEventPublisher events,
+            CouncilCommands councils) {
         this.community = community;
         this.jdbc = jdbc;
         this.openItem = openItem;

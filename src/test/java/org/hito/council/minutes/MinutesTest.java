@@ -145,9 +145,15 @@ class MinutesTest {
         Council council = scene.council();
         UUID id = scene.held(council);
         community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
-        community.run(council.secretary(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null)));
+        community.run(
+                council.secretary(),
+                () -> runner.run(
+                        SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null)));
         assertThat(as(council.chair(), id).status()).isEqualTo(MinutesStatus.APPROVED);
-        community.run(council.chair(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null)));
+        community.run(
+                council.chair(),
+                () -> runner.run(
+                        SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null)));
 
         Minutes signed = as(council.chair(), id);
         assertThat(signed.status()).isEqualTo(MinutesStatus.SIGNED);
@@ -198,20 +204,36 @@ class MinutesTest {
     void only_whoever_presided_approves_and_only_the_two_sign() {
         Council council = scene.council();
         UUID id = scene.held(council);
-        assertThatThrownBy(() -> community.run(council.secretary(), () -> runner.run(ApproveMinutes.class, Target.of(id))))
-                .isInstanceOf(NotAllowed.class);
         assertThatThrownBy(
-                        () -> community.run(council.chair(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null))))
+                        () -> community.run(council.secretary(), () -> runner.run(ApproveMinutes.class, Target.of(id))))
+                .isInstanceOf(NotAllowed.class);
+        assertThatThrownBy(() -> community.run(
+                        council.chair(),
+                        () -> runner.run(
+                                SignMinutes.class,
+                                Target.of(id),
+                                new SentSignature(MinutesScene.PASSWORD, STATEMENT, null))))
                 .isInstanceOf(StateMoved.class);
         community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
         assertThatThrownBy(() -> community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id))))
                 .isInstanceOf(StateMoved.class);
         assertThatThrownBy(() -> community.run(
-                        council.members().get(1), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null))))
+                        council.members().get(1),
+                        () -> runner.run(
+                                SignMinutes.class,
+                                Target.of(id),
+                                new SentSignature(MinutesScene.PASSWORD, STATEMENT, null))))
                 .isInstanceOf(NotAllowed.class);
-        community.run(council.chair(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null)));
-        assertThatThrownBy(
-                        () -> community.run(council.chair(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null))))
+        community.run(
+                council.chair(),
+                () -> runner.run(
+                        SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null)));
+        assertThatThrownBy(() -> community.run(
+                        council.chair(),
+                        () -> runner.run(
+                                SignMinutes.class,
+                                Target.of(id),
+                                new SentSignature(MinutesScene.PASSWORD, STATEMENT, null))))
                 .isInstanceOf(StateMoved.class);
     }
 
@@ -220,16 +242,26 @@ class MinutesTest {
         Council council = scene.council();
         UUID id = scene.held(council);
         community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
-        assertThatThrownBy(() -> community.run(council.chair(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature("guess", STATEMENT, null))))
+        assertThatThrownBy(() -> community.run(
+                        council.chair(),
+                        () -> runner.run(
+                                SignMinutes.class, Target.of(id), new SentSignature("guess", STATEMENT, null))))
                 .isInstanceOf(FieldsRefused.class);
         assertThat(as(council.chair(), id).signatures()).isEmpty();
         assertThat(events(council)).endsWith("council.minutes-signature-refused");
         for (int i = 0; i < 4; i++) {
-            assertThatThrownBy(() -> community.run(council.chair(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature("guess", STATEMENT, null))))
+            assertThatThrownBy(() -> community.run(
+                            council.chair(),
+                            () -> runner.run(
+                                    SignMinutes.class, Target.of(id), new SentSignature("guess", STATEMENT, null))))
                     .isInstanceOf(FieldsRefused.class);
         }
-        assertThatThrownBy(
-                        () -> community.run(council.chair(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null))))
+        assertThatThrownBy(() -> community.run(
+                        council.chair(),
+                        () -> runner.run(
+                                SignMinutes.class,
+                                Target.of(id),
+                                new SentSignature(MinutesScene.PASSWORD, STATEMENT, null))))
                 .isInstanceOf(TooMany.class);
         assertThat(as(council.chair(), id).signatures()).isEmpty();
     }
@@ -238,16 +270,24 @@ class MinutesTest {
     void a_correction_is_additional_minutes_with_the_next_number_linked_both_ways() throws IOException {
         Council council = scene.council();
         UUID id = scene.held(council);
-        assertThatThrownBy(() -> community.run(
-                        council.secretary(), () -> runner.run(CorrectMinutes.class, Target.of(id), new SentCorrection("Donde dice 15:04 son las 15:05.", null)).id()))
+        assertThatThrownBy(() -> community.run(council.secretary(), () -> runner.run(
+                                CorrectMinutes.class,
+                                Target.of(id),
+                                new SentCorrection("Donde dice 15:04 son las 15:05.", null))
+                        .id()))
                 .isInstanceOf(StateMoved.class);
         closed(council, id);
         byte[] before = paper.of(as(council.chair(), id), "es");
-        assertThatThrownBy(() -> community.run(council.chair(), () -> runner.run(CorrectMinutes.class, Target.of(id), new SentCorrection("x", null)).id()))
+        assertThatThrownBy(() -> community.run(council.chair(), () -> runner.run(
+                                CorrectMinutes.class, Target.of(id), new SentCorrection("x", null))
+                        .id()))
                 .isInstanceOf(NotAllowed.class);
 
-        UUID additional =
-                community.as(council.secretary(), () -> runner.run(CorrectMinutes.class, Target.of(id), new SentCorrection("Donde dice 15:04 son las 15:05.", null)).id());
+        UUID additional = community.as(council.secretary(), () -> runner.run(
+                        CorrectMinutes.class,
+                        Target.of(id),
+                        new SentCorrection("Donde dice 15:04 son las 15:05.", null))
+                .id());
 
         Minutes correction = as(council.chair(), additional);
         Minutes corrected = as(council.chair(), id);
@@ -345,8 +385,14 @@ class MinutesTest {
 
     private void closed(Council council, UUID id) {
         community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
-        community.run(council.chair(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null)));
-        community.run(council.secretary(), () -> runner.run(SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null)));
+        community.run(
+                council.chair(),
+                () -> runner.run(
+                        SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null)));
+        community.run(
+                council.secretary(),
+                () -> runner.run(
+                        SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null)));
     }
 
     /** The first of the annex that is called so. */

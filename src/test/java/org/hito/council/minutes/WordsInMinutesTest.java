@@ -335,6 +335,8 @@ class WordsInMinutesTest {
     }
 
     private void approve(UUID id, String digest) {
-        runner.run(ApproveMinutes.class, new Target(Map.of("id", id.toString()), MultiValueMap.fromSingleValue(Map.of("digest", digest))));
+        runner.run(
+                ApproveMinutes.class,
+                new Target(Map.of("id", id.toString()), MultiValueMap.fromSingleValue(Map.of("digest", digest))));
     }
 }

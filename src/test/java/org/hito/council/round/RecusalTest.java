@@ -157,8 +157,8 @@ class RecusalTest {
         assertThatThrownBy(() -> scene.run(stranger, () -> councils.claim(round, seat, "Porque sí")))
                 .isInstanceOf(NotFound.class);
         assertThatThrownBy(() -> claim(council, 2, 2)).isInstanceOf(StateMoved.class);
-        assertThatThrownBy(() ->
-                        scene.run(council.chair(), () -> councils.claim(round, UUID.randomUUID(), "Porque sí")))
+        assertThatThrownBy(
+                        () -> scene.run(council.chair(), () -> councils.claim(round, UUID.randomUUID(), "Porque sí")))
                 .isInstanceOf(NotFound.class);
         claim(council, 1, 2);
         assertThatThrownBy(() -> claim(council, 3, 2)).isInstanceOf(StateMoved.class);
@@ -237,8 +237,7 @@ class RecusalTest {
     private UUID claim(Before council, int by, int about) {
         return scene.as(
                 council.members().get(by),
-                () -> councils.claim(
-                        scene.last(council).id(), council.seats().get(about), "Su empresa se beneficia"));
+                () -> councils.claim(scene.last(council).id(), council.seats().get(about), "Su empresa se beneficia"));
     }
 
     private void rule(Before council, int by, UUID claim, boolean upheld) {

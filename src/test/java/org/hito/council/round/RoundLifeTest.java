@@ -298,7 +298,8 @@ class RoundLifeTest {
     @Test
     void a_recusal_lasts_over_a_further_submission_of_the_milestone() {
         Before first = scene.council(4);
-        scene.run(first.members().get(3), () -> councils.recuse(scene.last(first).id(), "Mi empresa se beneficia"));
+        scene.run(
+                first.members().get(3), () -> councils.recuse(scene.last(first).id(), "Mi empresa se beneficia"));
         scene.vote(first, 0, RETURN);
         scene.vote(first, 1, RETURN);
         assertThat(scene.last(first).end().outcome()).isEqualTo(Outcome.RETURNED);
@@ -341,7 +342,8 @@ class RoundLifeTest {
         scene.status(council.initiative(), InitiativeStatus.ON_HOLD);
         assertThatThrownBy(() -> scene.vote(council, 1, APPROVE)).isInstanceOf(StateMoved.class);
         assertThatThrownBy(() -> scene.run(
-                        council.chair(), () -> councils.close(scene.last(council).id(), null)))
+                        council.chair(),
+                        () -> councils.close(scene.last(council).id(), null)))
                 .isInstanceOf(StateMoved.class);
         assertThat(scene.last(council).tally().cast()).isZero();
     }

@@ -252,12 +252,18 @@ class SessionEdgeTest {
         UUID secretary = scene.secretary(council);
         UUID session = client.id(begun(council, secretary, "Sede de la feria"));
         List<Throwable> opening = race(List.of(
-                () -> scene.run(secretary, () -> runner.run(OpenPoint.class, Target.of(session).with("number", 1), SentWords.NONE)),
-                () -> scene.run(council.chair(), () -> runner.run(OpenPoint.class, Target.of(session).with("number", 2), SentWords.NONE))));
+                () -> scene.run(
+                        secretary,
+                        () -> runner.run(OpenPoint.class, Target.of(session).with("number", 1), SentWords.NONE)),
+                () -> scene.run(
+                        council.chair(),
+                        () -> runner.run(OpenPoint.class, Target.of(session).with("number", 2), SentWords.NONE))));
         assertThat(opening).singleElement().isInstanceOf(StateMoved.class);
         List<Throwable> closing = race(List.of(
-                () -> scene.run(council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SentWords.NONE)),
-                () -> scene.run(council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SentWords.NONE))));
+                () -> scene.run(
+                        council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SentWords.NONE)),
+                () -> scene.run(
+                        council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SentWords.NONE))));
         assertThat(closing).singleElement().isInstanceOf(StateMoved.class);
         assertThat(client.trailOf(council.body())).containsOnlyOnce("council.session-closed");
     }
@@ -270,8 +276,11 @@ class SessionEdgeTest {
         UUID session = client.id(path);
 
         List<Throwable> refused = race(List.of(
-                () -> scene.run(secretary, () -> runner.run(OpenPoint.class, Target.of(session).with("number", 2), SentWords.NONE)),
-                () -> scene.run(council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SentWords.NONE))));
+                () -> scene.run(
+                        secretary,
+                        () -> runner.run(OpenPoint.class, Target.of(session).with("number", 2), SentWords.NONE)),
+                () -> scene.run(
+                        council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SentWords.NONE))));
 
         assertThat(refused).hasSizeLessThan(2).hasOnlyElementsOfType(StateMoved.class);
         String closed = client.ok(secretary, get(path), null);
@@ -287,13 +296,15 @@ class SessionEdgeTest {
         UUID secretary = scene.secretary(council);
         String path = begun(council, secretary, "Sede de la feria");
         UUID session = client.id(path);
-        scene.run(secretary, () -> runner.run(OpenPoint.class, Target.of(session).with("number", 1), SentWords.NONE));
+        scene.run(
+                secretary, () -> runner.run(OpenPoint.class, Target.of(session).with("number", 1), SentWords.NONE));
         UUID round = scene.last(council).id();
         scene.run(council.chair(), () -> scene.cast(round, Vote.APPROVE));
 
         List<Throwable> refused = race(List.of(
                 () -> scene.run(council.members().get(1), () -> scene.cast(round, Vote.APPROVE)),
-                () -> scene.run(council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SentWords.NONE))));
+                () -> scene.run(
+                        council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SentWords.NONE))));
 
         assertThat(refused).hasSizeLessThan(2).hasOnlyElementsOfType(StateMoved.class);
         boolean counted = scene.rounds(council).stream()
@@ -316,7 +327,8 @@ class SessionEdgeTest {
         UUID second = client.id(begun(council, secretary, "Nueva sede"));
 
         List<Throwable> refused = race(List.of(
-                () -> scene.run(council.chair(), () -> runner.run(CloseSession.class, Target.of(first), SentWords.NONE)),
+                () -> scene.run(
+                        council.chair(), () -> runner.run(CloseSession.class, Target.of(first), SentWords.NONE)),
                 () -> scene.run(secretary, () -> runner.run(CloseSession.class, Target.of(second), SentWords.NONE))));
 
         assertThat(refused).isEmpty();

@@ -97,7 +97,8 @@ public class CreationScene {
             TaskForms.Handed handed = inTransaction(() -> commands.form(RegisterInitiativeStart.class, null));
             ObjectNode data = new SchemaClient("").answer(handed.schema(), handed.initial());
             data.put("name", "Iniciativa " + UUID.randomUUID());
-            return commands.submit(RegisterInitiativeStart.class, (UUID) null, data).id();
+            return commands.submit(RegisterInitiativeStart.class, (UUID) null, data)
+                    .id();
         });
         as(director, () -> inTransaction(() -> decidedBy(council, initiative)));
         return new Stage(director, initiative, new SchemaClient(upload(director, initiative)));

@@ -115,11 +115,26 @@ class InitiativeLifeTest {
         assertThat(scene.trail(stage)).contains("initiative.launched", "initiative.operating");
         assertThat(frozen.of(stage.initiative())).hasSize(4).allMatch(seal::intact);
 
-        act(stage, () -> commands.run(HoldInitiative.class, Target.of(stage.initiative()), SentAct.of("Cambia la administración", null)));
+        act(
+                stage,
+                () -> commands.run(
+                        HoldInitiative.class,
+                        Target.of(stage.initiative()),
+                        SentAct.of("Cambia la administración", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.ON_HOLD);
-        act(stage, () -> commands.run(ResumeInitiative.class, Target.of(stage.initiative()), SentAct.of("Sigue la nueva administración", null)));
+        act(
+                stage,
+                () -> commands.run(
+                        ResumeInitiative.class,
+                        Target.of(stage.initiative()),
+                        SentAct.of("Sigue la nueva administración", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.OPERATING);
-        act(stage, () -> commands.run(WithdrawInitiative.class, Target.of(stage.initiative()), SentAct.of("Las empresas siguen por su cuenta", null)));
+        act(
+                stage,
+                () -> commands.run(
+                        WithdrawInitiative.class,
+                        Target.of(stage.initiative()),
+                        SentAct.of("Las empresas siguen por su cuenta", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.CLOSED);
     }
 
@@ -229,12 +244,23 @@ class InitiativeLifeTest {
     @Test
     void on_hold_nothing_can_be_worked_until_the_director_resumes() {
         Stage stage = scene.registered();
-        act(stage, () -> commands.run(HoldInitiative.class, Target.of(stage.initiative()), SentAct.of("Se espera la decisión de un socio", null)));
+        act(
+                stage,
+                () -> commands.run(
+                        HoldInitiative.class,
+                        Target.of(stage.initiative()),
+                        SentAct.of("Se espera la decisión de un socio", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.ON_HOLD);
         assertThatThrownBy(() -> scene.work(stage)).isInstanceOf(RuntimeException.class);
-        assertThatThrownBy(() -> act(stage, () -> commands.run(HoldInitiative.class, Target.of(stage.initiative()), SentAct.of("Otra vez", null))))
+        assertThatThrownBy(() -> act(
+                        stage,
+                        () -> commands.run(
+                                HoldInitiative.class, Target.of(stage.initiative()), SentAct.of("Otra vez", null))))
                 .isInstanceOf(StateMoved.class);
-        act(stage, () -> commands.run(ResumeInitiative.class, Target.of(stage.initiative()), SentAct.of("El socio decidió", null)));
+        act(
+                stage,
+                () -> commands.run(
+                        ResumeInitiative.class, Target.of(stage.initiative()), SentAct.of("El socio decidió", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.IN_CREATION);
         assertThat(scene.work(stage)).isEqualTo("formulate-hypothesis");
         assertThat(scene.trail(stage)).contains("initiative.held", "initiative.resumed");
@@ -247,7 +273,12 @@ class InitiativeLifeTest {
         Round before = scene.openRound(stage);
         Instant now = clock.instant();
         LocalDate until = LocalDate.ofInstant(now.plus(Duration.ofDays(30)), ZoneOffset.UTC);
-        act(stage, () -> commands.run(HoldInitiative.class, Target.of(stage.initiative()), SentAct.of("Vacaciones colectivas", until.toString())));
+        act(
+                stage,
+                () -> commands.run(
+                        HoldInitiative.class,
+                        Target.of(stage.initiative()),
+                        SentAct.of("Vacaciones colectivas", until.toString())));
         fitsItsHistory(stage);
 
         clock.moveTo(now.plus(Duration.ofDays(31)));
@@ -273,7 +304,12 @@ class InitiativeLifeTest {
         Stage stage = scene.registered();
         scene.workUntilNothingWaits(stage);
         Round round = scene.openRound(stage);
-        act(stage, () -> commands.run(WithdrawInitiative.class, Target.of(stage.initiative()), SentAct.of("Los socios se retiraron", null)));
+        act(
+                stage,
+                () -> commands.run(
+                        WithdrawInitiative.class,
+                        Target.of(stage.initiative()),
+                        SentAct.of("Los socios se retiraron", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.CLOSED);
         assertThat(jdbc.sql("SELECT status FROM council_round WHERE id = ?")
                         .param(round.id())
@@ -296,8 +332,16 @@ class InitiativeLifeTest {
     @Test
     void an_initiative_on_hold_can_be_withdrawn() {
         Stage stage = scene.registered();
-        act(stage, () -> commands.run(HoldInitiative.class, Target.of(stage.initiative()), SentAct.of("Se espera a un socio", null)));
-        act(stage, () -> commands.run(WithdrawInitiative.class, Target.of(stage.initiative()), SentAct.of("El socio no llegó", null)));
+        act(
+                stage,
+                () -> commands.run(
+                        HoldInitiative.class, Target.of(stage.initiative()), SentAct.of("Se espera a un socio", null)));
+        act(
+                stage,
+                () -> commands.run(
+                        WithdrawInitiative.class,
+                        Target.of(stage.initiative()),
+                        SentAct.of("El socio no llegó", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.CLOSED);
         assertThat(openTasks(stage)).isZero();
     }
@@ -319,7 +363,10 @@ class InitiativeLifeTest {
         LocalDate later = LocalDate.now(ZoneOffset.UTC).plusMonths(4);
         act(
                 stage,
-                () -> commands.run(ReplanMilestone.class, Target.of(stage.initiative()), new SentPlan(Phase.MOBILISATION.name(), later.toString(), "Faltan reuniones", true, null)));
+                () -> commands.run(
+                        ReplanMilestone.class,
+                        Target.of(stage.initiative()),
+                        new SentPlan(Phase.MOBILISATION.name(), later.toString(), "Faltan reuniones", true, null)));
         assertThat(scene.initiative(stage).milestone(Phase.MOBILISATION).planned())
                 .isEqualTo(later);
         assertThat(reminder(stage).getDuedate().toInstant())

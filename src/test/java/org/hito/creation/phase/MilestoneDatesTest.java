@@ -206,7 +206,10 @@ class MilestoneDatesTest {
 
     private void move(Stage stage, Phase phase, LocalDate day) {
         scene.as(stage.director(), () -> {
-            commands.run(ReplanMilestone.class, Target.of(stage.initiative()), new SentPlan(phase.name(), day.toString(), "Otro plan", false, null));
+            commands.run(
+                    ReplanMilestone.class,
+                    Target.of(stage.initiative()),
+                    new SentPlan(phase.name(), day.toString(), "Otro plan", false, null));
             return stage;
         });
     }

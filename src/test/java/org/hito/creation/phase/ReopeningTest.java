@@ -108,7 +108,10 @@ class ReopeningTest {
         Stage stage = lapsed();
 
         scene.as(stage.director(), () -> {
-            commands.run(WithdrawInitiative.class, Target.of(stage.initiative()), SentAct.of("Las empresas siguen por su cuenta", null));
+            commands.run(
+                    WithdrawInitiative.class,
+                    Target.of(stage.initiative()),
+                    SentAct.of("Las empresas siguen por su cuenta", null));
             return stage;
         });
 

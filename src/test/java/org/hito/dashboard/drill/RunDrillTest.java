@@ -210,7 +210,10 @@ class RunDrillTest {
         promised(council, "Entidad 3", 600);
 
         assertThat(drill(council, "Entidad 2").sums()).containsExactly(sum(900, 300));
-        scene.run(council.director(), () -> commands.run(WithdrawContribution.class, Target.of(lost.id()), SentGrounds.of("La entidad se fue")));
+        scene.run(
+                council.director(),
+                () -> commands.run(
+                        WithdrawContribution.class, Target.of(lost.id()), SentGrounds.of("La entidad se fue")));
 
         assertThat(drill(council, "Entidad 3").sums()).containsExactly(sum(600, 600));
         assertThat(drill(council, "Entidad 2").sums()).isEmpty();

@@ -70,8 +70,7 @@ class PrepareEndsTest {
     void anEndWaitsForTheDirectorFromNineMonthsBeforeUntilItIsPrepared() {
         Before council = scene.council(3);
         LocalDate last = calendar.today().plusMonths(10);
-        Backing plan = scene.as(
-                council.director(), () -> add(council, "Plan de desarrollo", last));
+        Backing plan = scene.as(council.director(), () -> add(council, "Plan de desarrollo", last));
         assertThat(waiting(council.director(), plan)).isEmpty();
 
         clock.advance(Duration.ofDays(40));
@@ -83,7 +82,10 @@ class PrepareEndsTest {
         assertThat(waiting(council.chair(), plan)).isEmpty();
         scene.run(
                 council.director(),
-                () -> commands.run(PrepareBackingEnd.class, Target.of(council.initiative()).with("backing", plan.id()), new SentPreparation("Hablar con quien redacta el siguiente", null)));
+                () -> commands.run(
+                        PrepareBackingEnd.class,
+                        Target.of(council.initiative()).with("backing", plan.id()),
+                        new SentPreparation("Hablar con quien redacta el siguiente", null)));
         assertThat(waiting(council.director(), plan)).isEmpty();
         assertThat(scene.as(council.chair(), () -> ends.lines(council.initiative())))
                 .filteredOn(it -> it.backing().id().equals(plan.id()))
@@ -96,9 +98,7 @@ class PrepareEndsTest {
         Before council = scene.council(3);
         Backing plan = scene.as(
                 council.director(),
-                () -> add(council,
-                        "Plan de turismo",
-                        calendar.today().plusMonths(2)));
+                () -> add(council, "Plan de turismo", calendar.today().plusMonths(2)));
         String task = waiting(council.director(), plan).get(0).id();
 
         scene.run(
@@ -196,6 +196,9 @@ class PrepareEndsTest {
     }
 
     private Backing add(Before council, String plan, LocalDate last) {
-        return commands.run(AddBacking.class, Target.of(council.initiative()), new SentBacking(Kind.PLAN.name(), plan, last.toString(), null));
+        return commands.run(
+                AddBacking.class,
+                Target.of(council.initiative()),
+                new SentBacking(Kind.PLAN.name(), plan, last.toString(), null));
     }
 }

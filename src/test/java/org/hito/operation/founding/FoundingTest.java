@@ -120,7 +120,8 @@ class FoundingTest {
         });
         assertThat(scene.waiting(stage)).contains("name-advisers");
         assertThatThrownBy(() -> scene.as(stage.director(), () -> {
-                    commands.run(TakeUpFounding.class, Target.of(stage.initiative()).with("thing", Founded.ADVISERS));
+                    commands.run(
+                            TakeUpFounding.class, Target.of(stage.initiative()).with("thing", Founded.ADVISERS));
                     return stage;
                 }))
                 .isInstanceOf(StateMoved.class);

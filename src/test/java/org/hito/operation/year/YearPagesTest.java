@@ -60,7 +60,8 @@ class YearPagesTest {
         assertThat(page(stage, own)).contains("UserTask_PlanYear");
 
         scene.as(stage.director(), () -> {
-            commands.run(WithdrawInitiative.class, Target.of(stage.initiative()), SentAct.of("Nadie la sostiene", null));
+            commands.run(
+                    WithdrawInitiative.class, Target.of(stage.initiative()), SentAct.of("Nadie la sostiene", null));
             return year;
         });
 

@@ -54,8 +54,8 @@ class LeftOutTest {
         assertThat(jdbc.queryForObject("SELECT count(*) FROM actor WHERE name = ?", Integer.class, name))
                 .isZero();
         assertThat(records.compare())
-                .filteredOn(
-                        it -> it.stream().equals(AuditStream.initiative(initiative).name()))
+                .filteredOn(it ->
+                        it.stream().equals(AuditStream.initiative(initiative).name()))
                 .isEmpty();
     }
 }

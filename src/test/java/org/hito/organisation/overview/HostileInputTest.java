@@ -238,8 +238,10 @@ class HostileInputTest {
     private UUID project() {
         return scene.as(stage.director(), () -> {
             TaskForms.Handed handed = commands.form(ProposeProjectStart.class, stage.initiative());
-            return commands
-                    .submit(ProposeProjectStart.class, stage.initiative(), new SchemaClient("").answer(handed.schema(), handed.initial()))
+            return commands.submit(
+                            ProposeProjectStart.class,
+                            stage.initiative(),
+                            new SchemaClient("").answer(handed.schema(), handed.initial()))
                     .id();
         });
     }

@@ -59,7 +59,8 @@ class SchedulingTest {
     @Test
     void nothingIsScheduledBeforeTheApplicationIsReady() {
         refresh(LongJob.class);
-        var pool = context.getBean("taskScheduler", ThreadPoolTaskScheduler.class).getScheduledThreadPoolExecutor();
+        var pool =
+                context.getBean("taskScheduler", ThreadPoolTaskScheduler.class).getScheduledThreadPoolExecutor();
         assertThat(pool.getLargestPoolSize()).isZero();
 
         ready();

@@ -21,7 +21,8 @@ class KnownSettingsTest {
     static final KnownSettings KNOWN = KnownSettings.load(new PathMatchingResourcePatternResolver());
 
     /** A placeholder, or a string that is a whole name and does not name a meter. */
-    private static final Pattern READ = Pattern.compile("(?:\\$\\{|(?<!\\.builder\\()\")(hito(?:\\.[a-z0-9-]+)+)[\"}:]");
+    private static final Pattern READ =
+            Pattern.compile("(?:\\$\\{|(?<!\\.builder\\()\")(hito(?:\\.[a-z0-9-]+)+)[\"}:]");
 
     /** Strings that look like settings and are none. */
     private static final Pattern OTHER = Pattern.compile("hito\\.(passkey|lock|conf|ics|jar|xlsx|zip)");

@@ -67,7 +67,8 @@ class SettingsReferenceTest {
                     String defaultValue = Optional.ofNullable(yaml.getProperty(name))
                             .map(Object::toString)
                             .orElseGet(() -> placeholderDefault(name, sources));
-                    return new Setting(name, defaultValue, oneLine(match.group(1).replaceAll("(?m)^# ", "")));
+                    return new Setting(
+                            name, defaultValue, oneLine(match.group(1).replaceAll("(?m)^# ", "")));
                 })
                 .toList();
     }

@@ -160,7 +160,10 @@ class NeighboursTest {
     @Test
     void onlyAdministratorsNameCommunitiesAndOnlyByPlainAddresses() {
         UUID director = community.person("director", "DIRECTOR");
-        assertThatThrownBy(() -> community.as(director, () -> runner.run(AddCommunity.class, Target.of((UUID) null), new AddCommunity.SentCommunity(address()))))
+        assertThatThrownBy(() -> community.as(
+                        director,
+                        () -> runner.run(
+                                AddCommunity.class, Target.of((UUID) null), new AddCommunity.SentCommunity(address()))))
                 .isInstanceOf(NotAllowed.class);
         PublicAddresses addresses = new PublicAddresses(false);
         for (String wrong : List.of(

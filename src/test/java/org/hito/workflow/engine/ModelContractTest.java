@@ -235,8 +235,7 @@ class ModelContractTest {
     void waitsForMessagesNamedByWhatHasHappened() {
         assertThat(inAllProcesses("message")).isNotEmpty().allSatisfy(message -> {
             assertThat(message.getAttribute("name")).matches("[a-z]+\\.[a-z-]*[a-z]+(ed|wn|ld)");
-            assertThat(packageOf(message.getAttribute("name").split("\\.")[0]))
-                    .isDirectory();
+            assertThat(packageOf(message.getAttribute("name").split("\\.")[0])).isDirectory();
         });
     }
 

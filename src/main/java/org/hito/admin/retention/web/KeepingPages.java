@@ -17,14 +17,12 @@ import org.hito.command.None;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.identity.erasure.CaseHolds;
 import org.hito.identity.erasure.Ground;
 import org.hito.identity.erasure.KeptFor;
 import org.hito.identity.erasure.MailsKept;
 import org.hito.platform.Ids;
 import org.hito.platform.ProblemException;
 import org.hito.platform.past.TodayOnly;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -46,7 +44,15 @@ class KeepingPages {
     private final ErasePerson erase;
     private final Commands commands;
 
-    KeepingPages(KeepingOverview overview, PersonErasure erasure, People people, MailsKept mails, StoredRoom room, LeftBehind left, ErasePerson erase, Commands commands) {
+    KeepingPages(
+            KeepingOverview overview,
+            PersonErasure erasure,
+            People people,
+            MailsKept mails,
+            StoredRoom room,
+            LeftBehind left,
+            ErasePerson erase,
+            Commands commands) {
         this.left = left;
         this.overview = overview;
         this.erasure = erasure;
@@ -99,7 +105,8 @@ class KeepingPages {
             return PAGE + "#erasure-" + told.get();
         }
         PersonView view = erasure.person(person);
-        Optional<ProblemException> hindrance = erase.permission(view).and(erase.precondition(view)).denial();
+        Optional<ProblemException> hindrance =
+                erase.permission(view).and(erase.precondition(view)).denial();
         model.addAttribute("name", view.displayName());
         model.addAttribute("about", person);
         model.addAttribute("back", "/people/" + person);

@@ -38,7 +38,14 @@ public class OpinionViews implements ApiView<OpinionContext, OpinionView> {
     private final GiveOpinion give;
     private final Commands commands;
 
-    OpinionViews(Consultations consultations, Bodies bodies, Initiatives initiatives, People people, CommunityCalendar calendar, GiveOpinion give, Commands commands) {
+    OpinionViews(
+            Consultations consultations,
+            Bodies bodies,
+            Initiatives initiatives,
+            People people,
+            CommunityCalendar calendar,
+            GiveOpinion give,
+            Commands commands) {
         this.consultations = consultations;
         this.bodies = bodies;
         this.initiatives = initiatives;

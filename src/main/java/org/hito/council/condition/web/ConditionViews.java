@@ -42,7 +42,14 @@ public class ConditionViews implements ApiView<ConditionContext, ConditionView> 
     private final ConditionAccess access;
     private final Commands commands;
 
-    ConditionViews(RoundList rounds, Initiatives initiatives, People people, Documents documents, CommunityCalendar calendar, ConditionAccess access, Commands commands) {
+    ConditionViews(
+            RoundList rounds,
+            Initiatives initiatives,
+            People people,
+            Documents documents,
+            CommunityCalendar calendar,
+            ConditionAccess access,
+            Commands commands) {
         this.rounds = rounds;
         this.initiatives = initiatives;
         this.people = people;
@@ -75,7 +82,9 @@ public class ConditionViews implements ApiView<ConditionContext, ConditionView> 
                 .collect(Collectors.toMap(Initiative::id, Function.identity()));
         Map<UUID, PersonView> names =
                 people.all(rows.stream().flatMap(ConditionViews::people).collect(Collectors.toSet()));
-        return rows.stream().map(it -> view(it, about, names, commands.may(new ConditionContext(it, standing)))).toList();
+        return rows.stream()
+                .map(it -> view(it, about, names, commands.may(new ConditionContext(it, standing))))
+                .toList();
     }
 
     private static Stream<UUID> people(FollowedCondition condition) {

@@ -29,7 +29,12 @@ class DecisionApi {
     private final MemberRecords members;
     private final MemberViews memberViews;
 
-    DecisionApi(DecisionRegister register, DecisionViews views, DecisionExport export, MemberRecords members, MemberViews memberViews) {
+    DecisionApi(
+            DecisionRegister register,
+            DecisionViews views,
+            DecisionExport export,
+            MemberRecords members,
+            MemberViews memberViews) {
         this.register = register;
         this.views = views;
         this.export = export;

@@ -41,7 +41,16 @@ class DecisionPages {
     private final InitiativeChoices initiatives;
     private final ItemTitles titles;
 
-    DecisionPages(DecisionRegister register, DecisionViews views, RoundList rounds, DecisionExport export, MemberRecords members, MemberViews memberViews, Bodies bodies, InitiativeChoices initiatives, ItemTitles titles) {
+    DecisionPages(
+            DecisionRegister register,
+            DecisionViews views,
+            RoundList rounds,
+            DecisionExport export,
+            MemberRecords members,
+            MemberViews memberViews,
+            Bodies bodies,
+            InitiativeChoices initiatives,
+            ItemTitles titles) {
         this.register = register;
         this.views = views;
         this.rounds = rounds;

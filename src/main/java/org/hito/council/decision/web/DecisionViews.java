@@ -34,7 +34,14 @@ class DecisionViews implements ApiView<ReviewDecision.Reviewed, DecisionView> {
     private final DecisionRegister register;
     private final Commands commands;
 
-    DecisionViews(ReviewDecision review, ChosenOf chosenOf, People people, CommunityCalendar calendar, DecisionWarnings warnings, DecisionRegister register, Commands commands) {
+    DecisionViews(
+            ReviewDecision review,
+            ChosenOf chosenOf,
+            People people,
+            CommunityCalendar calendar,
+            DecisionWarnings warnings,
+            DecisionRegister register,
+            Commands commands) {
         this.warnings = warnings;
         this.review = review;
         this.chosenOf = chosenOf;

@@ -1,6 +1,5 @@
 package org.hito.council.minutes.web;
 
-import org.hito.council.minutes.SentComment;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
@@ -11,6 +10,7 @@ import org.hito.council.minutes.CommentOnDraft;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.MinutesReading;
+import org.hito.council.minutes.SentComment;
 import org.hito.form.FormInvalid;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.BadInput;
@@ -59,7 +59,12 @@ class DraftPages {
 
     /** A rejected comment is shown in its field again. */
     @PostMapping("/points/{number}/comments")
-    String comment(@PathVariable String id, @PathVariable int number, @RequestParam(required = false) @Nullable String text, RedirectAttributes flash, Locale locale) {
+    String comment(
+            @PathVariable String id,
+            @PathVariable int number,
+            @RequestParam(required = false) @Nullable String text,
+            RedirectAttributes flash,
+            Locale locale) {
         UUID minutes = Ids.of(id);
         Redirect back = new Redirect("/minutes/" + minutes + "/draft#point-" + number, Map.of());
         String error;

@@ -39,7 +39,14 @@ class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
     private final MinutesContext.Loader contexts;
     private final Commands commands;
 
-    DraftViews(MinutesList list, DraftDesk desk, AgreeTasks agree, People people, CommunityCalendar calendar, MinutesContext.Loader contexts, Commands commands) {
+    DraftViews(
+            MinutesList list,
+            DraftDesk desk,
+            AgreeTasks agree,
+            People people,
+            CommunityCalendar calendar,
+            MinutesContext.Loader contexts,
+            Commands commands) {
         this.list = list;
         this.desk = desk;
         this.agree = agree;

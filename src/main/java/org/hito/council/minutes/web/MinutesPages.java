@@ -1,6 +1,5 @@
 package org.hito.council.minutes.web;
 
-import org.hito.council.minutes.SentSignature;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.Target;
@@ -9,6 +8,7 @@ import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.MinutesPaper;
 import org.hito.council.minutes.MinutesReading;
+import org.hito.council.minutes.SentSignature;
 import org.hito.council.minutes.SignMinutes;
 import org.hito.council.minutes.WrittenVotes;
 import org.hito.form.FormInvalid;
@@ -43,7 +43,15 @@ class MinutesPages {
     private final Commands commands;
     private final DraftDesk draft;
 
-    MinutesPages(MinutesList list, MinutesViews views, MinutesPaper paper, MinutesReading reading, DemoProfile demo, WrittenVotes votes, DraftDesk draft, Commands commands) {
+    MinutesPages(
+            MinutesList list,
+            MinutesViews views,
+            MinutesPaper paper,
+            MinutesReading reading,
+            DemoProfile demo,
+            WrittenVotes votes,
+            DraftDesk draft,
+            Commands commands) {
         this.list = list;
         this.views = views;
         this.paper = paper;

@@ -34,7 +34,13 @@ public class MinutesViews {
     private final MinutesContext.Loader contexts;
     private final Commands commands;
 
-    MinutesViews(MinutesPaper paper, WrittenVotes votes, People people, CommunityCalendar calendar, MinutesContext.Loader contexts, Commands commands) {
+    MinutesViews(
+            MinutesPaper paper,
+            WrittenVotes votes,
+            People people,
+            CommunityCalendar calendar,
+            MinutesContext.Loader contexts,
+            Commands commands) {
         this.paper = paper;
         this.votes = votes;
         this.people = people;

@@ -71,7 +71,23 @@ class BodyPages {
     private final Commands commands;
     private final CommunityCalendar calendar;
 
-    BodyPages(Bodies bodies, BodyViews views, RoundList rounds, RoundViews roundViews, OpinionViews opinions, InitiativeChoices choices, ConditionList conditions, ConditionViews conditionViews, MemberRecords members, MinutesList minutes, MinutesViews minutesViews, SessionList sessions, SessionAccess sessionAccess, People people, Commands commands, CommunityCalendar calendar) {
+    BodyPages(
+            Bodies bodies,
+            BodyViews views,
+            RoundList rounds,
+            RoundViews roundViews,
+            OpinionViews opinions,
+            InitiativeChoices choices,
+            ConditionList conditions,
+            ConditionViews conditionViews,
+            MemberRecords members,
+            MinutesList minutes,
+            MinutesViews minutesViews,
+            SessionList sessions,
+            SessionAccess sessionAccess,
+            People people,
+            Commands commands,
+            CommunityCalendar calendar) {
         this.bodies = bodies;
         this.views = views;
         this.rounds = rounds;
@@ -135,7 +151,8 @@ class BodyPages {
         model.addAttribute(
                 "substitutable",
                 bodies.seats(body).stream()
-                        .filter(it -> commands.permits(GiveSubstitute.class, new SeatContext(it, bodies.get(body), calendar.today())))
+                        .filter(it -> commands.permits(
+                                GiveSubstitute.class, new SeatContext(it, bodies.get(body), calendar.today())))
                         .map(Seat::id)
                         .toList());
         model.addAttribute("able", able());

@@ -2,6 +2,7 @@ package org.hito.council.round.web;
 
 import java.util.List;
 import java.util.Locale;
+import org.hito.command.SentForm;
 import org.hito.council.round.CastBallot;
 import org.hito.council.round.Round;
 import org.hito.council.round.process.ChooseAmongForm;
@@ -15,7 +16,6 @@ import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.FormSubmission;
 import org.hito.workflow.task.FormTextSource;
-import org.hito.command.SentForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -34,7 +34,13 @@ class BallotBox {
     private final ChooseAmongHandler choices;
     private final JsonMapper json;
 
-    BallotBox(DeployedForms forms, FormTextSource texts, FormSubmission submission, VoteOnMilestoneHandler votes, ChooseAmongHandler choices, JsonMapper json) {
+    BallotBox(
+            DeployedForms forms,
+            FormTextSource texts,
+            FormSubmission submission,
+            VoteOnMilestoneHandler votes,
+            ChooseAmongHandler choices,
+            JsonMapper json) {
         this.forms = forms;
         this.texts = texts;
         this.submission = submission;

@@ -45,7 +45,16 @@ class RoundPages {
     private final MessageSource messages;
     private final Commands commands;
 
-    RoundPages(RoundAccess access, RoundList list, RoundViews views, BallotBox ballots, AtSession sessions, PassedSeats passed, ItemTitles titles, MessageSource messages, Commands commands) {
+    RoundPages(
+            RoundAccess access,
+            RoundList list,
+            RoundViews views,
+            BallotBox ballots,
+            AtSession sessions,
+            PassedSeats passed,
+            ItemTitles titles,
+            MessageSource messages,
+            Commands commands) {
         this.access = access;
         this.list = list;
         this.views = views;

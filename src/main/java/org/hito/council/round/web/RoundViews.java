@@ -56,7 +56,18 @@ public class RoundViews implements ApiView<Round, RoundView> {
     private final ClaimRecusal claims;
     private final Commands commands;
 
-    RoundViews(RoundStandings standings, Bodies bodies, Initiatives initiatives, People people, MessageSource texts, AtSession atSession, WorkingDays days, CommunityCalendar calendar, VotesLeft left, ClaimRecusal claims, Commands commands) {
+    RoundViews(
+            RoundStandings standings,
+            Bodies bodies,
+            Initiatives initiatives,
+            People people,
+            MessageSource texts,
+            AtSession atSession,
+            WorkingDays days,
+            CommunityCalendar calendar,
+            VotesLeft left,
+            ClaimRecusal claims,
+            Commands commands) {
         this.standings = standings;
         this.bodies = bodies;
         this.initiatives = initiatives;

@@ -58,7 +58,9 @@ import tools.jackson.databind.node.ObjectNode;
         status = HttpStatus.CREATED,
         customPage = true)
 @CommandForm(title = "council.session.convene", subjectField = "body")
-public class ConveneSessionCommand implements FormCommand<ConveneSessionCommand.Convenable, SessionId>, SubjectLoader<ConveneSessionCommand.Convenable> {
+public class ConveneSessionCommand
+        implements FormCommand<ConveneSessionCommand.Convenable, SessionId>,
+                SubjectLoader<ConveneSessionCommand.Convenable> {
 
     /**
      * @param bodies the bodies that the user may convene; if the request names one, it is the only one
@@ -82,7 +84,20 @@ public class ConveneSessionCommand implements FormCommand<ConveneSessionCommand.
     private final MessageSource texts;
     private final JsonMapper json;
 
-    ConveneSessionCommand(ConveneSession convene, SessionAccess access, NoticePeriod noticePeriod, WaitingMatters matters, UsualAgendas usual, NamedAgendas agendas, LastMinutes lastMinutes, OwnWords words, Bodies bodies, People people, CommunityCalendar calendar, MessageSource texts, JsonMapper json) {
+    ConveneSessionCommand(
+            ConveneSession convene,
+            SessionAccess access,
+            NoticePeriod noticePeriod,
+            WaitingMatters matters,
+            UsualAgendas usual,
+            NamedAgendas agendas,
+            LastMinutes lastMinutes,
+            OwnWords words,
+            Bodies bodies,
+            People people,
+            CommunityCalendar calendar,
+            MessageSource texts,
+            JsonMapper json) {
         this.convene = convene;
         this.access = access;
         this.noticePeriod = noticePeriod;
@@ -119,7 +134,8 @@ public class ConveneSessionCommand implements FormCommand<ConveneSessionCommand.
 
     @Override
     public Permission permission(Convenable convenable) {
-        return Permission.granted().unless(convenable.bodies().isEmpty(), () -> new NotAllowed("problem.not-convening"));
+        return Permission.granted()
+                .unless(convenable.bodies().isEmpty(), () -> new NotAllowed("problem.not-convening"));
     }
 
     @Override
@@ -143,7 +159,9 @@ public class ConveneSessionCommand implements FormCommand<ConveneSessionCommand.
             ArrayNode all = data.putArray("items");
             proposed.forEach(all::add);
         }
-        Optional.ofNullable(convenable.agenda()).or(() -> usual.of(body.id())).ifPresent(it -> propose(it, waiting, data));
+        Optional.ofNullable(convenable.agenda())
+                .or(() -> usual.of(body.id()))
+                .ifPresent(it -> propose(it, waiting, data));
         return new FormPrefill(
                 data,
                 Map.of(

@@ -44,7 +44,13 @@ public class RecordAttendance implements InputCommand<SessionContext, SentForm, 
     private final FormSubmission submission;
     private final JsonMapper json;
 
-    RecordAttendance(TakeAttendance attendance, RecordAttendanceHandler handler, DeployedForms forms, FormTextSource texts, FormSubmission submission, JsonMapper json) {
+    RecordAttendance(
+            TakeAttendance attendance,
+            RecordAttendanceHandler handler,
+            DeployedForms forms,
+            FormTextSource texts,
+            FormSubmission submission,
+            JsonMapper json) {
         this.attendance = attendance;
         this.handler = handler;
         this.forms = forms;
@@ -68,7 +74,8 @@ public class RecordAttendance implements InputCommand<SessionContext, SentForm, 
         Session session = context.session();
         ObjectNode sent = submission.data(input, RecordAttendanceHandler.FORM);
         Form form = form(session);
-        ObjectNode accepted = submission.accept(form.schema(), sent, form.data(), null).data();
+        ObjectNode accepted =
+                submission.accept(form.schema(), sent, form.data(), null).data();
         RecordAttendanceForm answers = json.treeToValue(accepted, RecordAttendanceForm.class);
         submission.refuse(form.schema(), handler.check(session, answers));
         check.validate();

@@ -79,7 +79,17 @@ public class RecordShowOfHands implements InputCommand<PointContext, SentForm, N
     private final CommunityCalendar calendar;
     private final JsonMapper json;
 
-    RecordShowOfHands(DeployedForms forms, FormTextSource texts, FormSubmission submission, ShowHands hands, RoundList rounds, ChooseAmongHandler chooseAmong, VoteOnMilestoneHandler votes, People people, CommunityCalendar calendar, JsonMapper json) {
+    RecordShowOfHands(
+            DeployedForms forms,
+            FormTextSource texts,
+            FormSubmission submission,
+            ShowHands hands,
+            RoundList rounds,
+            ChooseAmongHandler chooseAmong,
+            VoteOnMilestoneHandler votes,
+            People people,
+            CommunityCalendar calendar,
+            JsonMapper json) {
         this.forms = forms;
         this.texts = texts;
         this.submission = submission;
@@ -120,7 +130,11 @@ public class RecordShowOfHands implements InputCommand<PointContext, SentForm, N
 
     /** The form with the rows that a page showed, so that answers keep their row even if someone has voted since. */
     public Handed form(PointContext context, Set<UUID> rows) {
-        return handed(context.point(), context.session().seats().stream().filter(it -> rows.contains(it.seat())).toList());
+        return handed(
+                context.point(),
+                context.session().seats().stream()
+                        .filter(it -> rows.contains(it.seat()))
+                        .toList());
     }
 
     private Handed handed(AgendaPoint point, List<SessionSeat> seats) {
@@ -227,7 +241,9 @@ public class RecordShowOfHands implements InputCommand<PointContext, SentForm, N
         submission.refuse(handed.schema(), overtaken(handed, form, free));
         Map<UUID, String> shown = shown(handed, form, free);
         submission.refuse(handed.schema(), check(form, shown.values(), choosing));
-        hands.record(session, point,
+        hands.record(
+                session,
+                point,
                 shown.entrySet().stream()
                         .map(it -> new ShowHands.Hand(
                                 it.getKey(),

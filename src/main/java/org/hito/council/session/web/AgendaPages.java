@@ -51,7 +51,13 @@ class AgendaPages {
     private final MessageSource messages;
     private final ArrangeAgenda arrange;
 
-    AgendaPages(SessionAccess access, SessionViews views, KeepPapers keep, Bodies bodies, ArrangeAgenda arrange, MessageSource messages) {
+    AgendaPages(
+            SessionAccess access,
+            SessionViews views,
+            KeepPapers keep,
+            Bodies bodies,
+            ArrangeAgenda arrange,
+            MessageSource messages) {
         this.access = access;
         this.views = views;
         this.keep = keep;
@@ -77,7 +83,9 @@ class AgendaPages {
     }
 
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
-    @PostMapping(path = "/agenda", params = {"down", "!up"})
+    @PostMapping(
+            path = "/agenda",
+            params = {"down", "!up"})
     String down(@PathVariable String id, @RequestParam int down, HttpServletRequest request, Model model) {
         return shift(id, down, 1, request, model);
     }
@@ -90,7 +98,10 @@ class AgendaPages {
             meeting.agenda().stream()
                     .filter(it -> it.number() == typed.number())
                     .forEach(it -> rows.add(new Row(
-                            it, typed.presenter(), typed.minutes(), Objects.requireNonNullElse(typed.secret(), it.secret()))));
+                            it,
+                            typed.presenter(),
+                            typed.minutes(),
+                            Objects.requireNonNullElse(typed.secret(), it.secret()))));
         }
         int from = rows.stream().map(it -> it.point().number()).toList().indexOf(number);
         if (from >= 0 && from + by >= 0 && from + by < rows.size()) {
@@ -102,7 +113,12 @@ class AgendaPages {
 
     @NotACommand(NotACommand.Reason.UPLOAD)
     @PostMapping("/items/{number}/papers")
-    String add(@PathVariable String id, @PathVariable int number, @RequestParam MultipartFile file, RedirectAttributes flash, Locale locale) {
+    String add(
+            @PathVariable String id,
+            @PathVariable int number,
+            @RequestParam MultipartFile file,
+            RedirectAttributes flash,
+            Locale locale) {
         Session session = seen(id);
         Redirect back = new Redirect("/sessions/" + session.id(), Map.of());
         try {
@@ -110,7 +126,8 @@ class AgendaPages {
             return back.notice("council.agenda.paper-added").send(flash);
         } catch (BadInput | StateMoved rejected) {
             AfterRequest.told(rejected);
-            return back.notice(messages.getMessage(rejected.messageKey(), rejected.args(), locale), "bad").send(flash);
+            return back.notice(messages.getMessage(rejected.messageKey(), rejected.args(), locale), "bad")
+                    .send(flash);
         }
     }
 

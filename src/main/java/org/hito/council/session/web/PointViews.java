@@ -51,7 +51,14 @@ class PointViews {
     private final MessageSource texts;
     private final Commands commands;
 
-    PointViews(RoundList rounds, Attendants attendants, SessionMay may, RoundStandings standings, CommunityCalendar calendar, MessageSource texts, Commands commands) {
+    PointViews(
+            RoundList rounds,
+            Attendants attendants,
+            SessionMay may,
+            RoundStandings standings,
+            CommunityCalendar calendar,
+            MessageSource texts,
+            Commands commands) {
         this.rounds = rounds;
         this.attendants = attendants;
         this.may = may;

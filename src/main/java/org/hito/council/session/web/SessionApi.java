@@ -2,12 +2,7 @@ package org.hito.council.session.web;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
-import org.hito.command.SentForm;
 import org.hito.command.Target;
-import org.hito.council.session.AgendaPoint;
-import org.hito.council.session.CountPoint;
-import org.hito.council.session.OpenPoint;
 import org.hito.council.session.PointContext;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
@@ -21,7 +16,6 @@ import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.past.TodayOnly;
-import org.hito.workflow.task.FormSubmission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -53,7 +47,14 @@ class SessionApi {
     private final PointContext.Loader points;
     private final RecordShowOfHands hands;
 
-    SessionApi(SessionAccess access, SessionList list, SessionViews views, ConveneWarnings warnings, RecordAttendance attendance, RecordShowOfHands hands, PointContext.Loader points) {
+    SessionApi(
+            SessionAccess access,
+            SessionList list,
+            SessionViews views,
+            ConveneWarnings warnings,
+            RecordAttendance attendance,
+            RecordShowOfHands hands,
+            PointContext.Loader points) {
         this.access = access;
         this.list = list;
         this.views = views;

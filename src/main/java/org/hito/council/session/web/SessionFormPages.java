@@ -57,7 +57,18 @@ class SessionFormPages {
     private final FormCommands forms;
     private final RecordShowOfHands hands;
 
-    SessionFormPages(ConveneWarnings warnings, AgendasOfBody agendas, SessionAccess access, SessionViews views, Bodies bodies, StartFormPage page, MessageSource messages, RecordShowOfHands hands, WaitingMatters matters, Commands commands, FormCommands forms) {
+    SessionFormPages(
+            ConveneWarnings warnings,
+            AgendasOfBody agendas,
+            SessionAccess access,
+            SessionViews views,
+            Bodies bodies,
+            StartFormPage page,
+            MessageSource messages,
+            RecordShowOfHands hands,
+            WaitingMatters matters,
+            Commands commands,
+            FormCommands forms) {
         this.warnings = warnings;
         this.agendas = agendas;
         this.access = access;
@@ -81,7 +92,12 @@ class SessionFormPages {
     }
 
     @PostMapping({"/bodies/{id}/sessions/new", "/bodies/{id}/sessions/new/{agenda}"})
-    String convene(@PathVariable String id, @PathVariable(required = false) @Nullable String agenda, NativeWebRequest request, Model model, RedirectAttributes flash) {
+    String convene(
+            @PathVariable String id,
+            @PathVariable(required = false) @Nullable String agenda,
+            NativeWebRequest request,
+            Model model,
+            RedirectAttributes flash) {
         UUID body = Ids.of(id);
         UUID chosen = agenda == null ? null : agendas.get(id, agenda).id();
         return page.sent(around(body, chosen, model), form(chosen == null ? body : chosen), request, model, data -> {

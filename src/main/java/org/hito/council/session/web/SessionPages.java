@@ -54,7 +54,19 @@ class SessionPages {
     private final SetDeadline deadline;
     private final Commands commands;
 
-    SessionPages(SessionAccess access, SessionViews views, TakeAttendance attendance, MinutesOfSession minutes, Moments moments, ProposeForAgenda propose, LastMinutes lastMinutes, NoticePeriod noticePeriod, Bodies bodies, AgreedBefore agreed, SetDeadline deadline, Commands commands) {
+    SessionPages(
+            SessionAccess access,
+            SessionViews views,
+            TakeAttendance attendance,
+            MinutesOfSession minutes,
+            Moments moments,
+            ProposeForAgenda propose,
+            LastMinutes lastMinutes,
+            NoticePeriod noticePeriod,
+            Bodies bodies,
+            AgreedBefore agreed,
+            SetDeadline deadline,
+            Commands commands) {
         this.access = access;
         this.views = views;
         this.attendance = attendance;
@@ -118,7 +130,8 @@ class SessionPages {
 
     /** The page posts one field for each seat instead of the API's form. */
     @PostMapping("/attendance")
-    String attendance(@PathVariable String id, @RequestParam MultiValueMap<String, String> params, RedirectAttributes flash) {
+    String attendance(
+            @PathVariable String id, @RequestParam MultiValueMap<String, String> params, RedirectAttributes flash) {
         return commands.execute(commands.definition(RecordAttendance.class), Target.of(Ids.of(id)), context -> {
             attendance.record(context.session(), modes(params));
             flash.addFlashAttribute("notice", "council.session.attendance.noted");

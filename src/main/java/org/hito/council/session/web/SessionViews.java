@@ -53,7 +53,16 @@ class SessionViews {
     private final CommunityCalendar calendar;
     private final Commands commands;
 
-    SessionViews(Bodies bodies, TakeAttendance attendance, Attendants attendants, SessionAccess access, PointViews points, Initiatives initiatives, People people, CommunityCalendar calendar, Commands commands) {
+    SessionViews(
+            Bodies bodies,
+            TakeAttendance attendance,
+            Attendants attendants,
+            SessionAccess access,
+            PointViews points,
+            Initiatives initiatives,
+            People people,
+            CommunityCalendar calendar,
+            Commands commands) {
         this.bodies = bodies;
         this.attendance = attendance;
         this.attendants = attendants;

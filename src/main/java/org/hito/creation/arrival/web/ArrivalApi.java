@@ -77,18 +77,18 @@ class ArrivalApi {
     @Component
     static class ArrivalView implements ApiView<Arrival, ArrivalJson> {
 
-    @Override
-    public ArrivalJson view(Arrival arrival) {
-        return ArrivalJson.of(arrival);
-    }
+        @Override
+        public ArrivalJson view(Arrival arrival) {
+            return ArrivalJson.of(arrival);
+        }
     }
 
     @Component
     static class MilestoneView implements ApiView<PassedMilestone, PassedJson> {
 
-    @Override
-    public PassedJson view(PassedMilestone milestone) {
-        return PassedJson.of(milestone);
-    }
+        @Override
+        public PassedJson view(PassedMilestone milestone) {
+            return PassedJson.of(milestone);
+        }
     }
 }

@@ -39,7 +39,15 @@ class ArrivalPages {
     private final People people;
     private final Commands commands;
 
-    ArrivalPages(ArrivalRegister arrivals, AskToConfirm ask, InitiativeAccess access, InitiativeFrames frames, RoundList rounds, Documents documents, People people, Commands commands) {
+    ArrivalPages(
+            ArrivalRegister arrivals,
+            AskToConfirm ask,
+            InitiativeAccess access,
+            InitiativeFrames frames,
+            RoundList rounds,
+            Documents documents,
+            People people,
+            Commands commands) {
         this.arrivals = arrivals;
         this.ask = ask;
         this.access = access;
@@ -75,7 +83,8 @@ class ArrivalPages {
                         .findFirst()
                         .orElse(null));
         ArrivalSubject subject = new ArrivalSubject(initiative, arrival);
-        model.addAttribute("directs", access.permission(initiative, TeamRole.DIRECTOR).isGranted());
+        model.addAttribute(
+                "directs", access.permission(initiative, TeamRole.DIRECTOR).isGranted());
         model.addAttribute("addsMinutes", commands.permits(RecordMinutes.class, subject));
         model.addAttribute("corrects", commands.permits(CorrectArrival.class, subject));
         model.addAttribute(

@@ -50,7 +50,15 @@ class PlanPages {
     private final Commands commands;
     private final ReplanMilestone replan;
 
-    PlanPages(InitiativeAccess access, InitiativeFrames frames, PlanInSight plan, ExpectedDay expected, CommunityCalendar calendar, WorkingDays days, Commands commands, ReplanMilestone replan) {
+    PlanPages(
+            InitiativeAccess access,
+            InitiativeFrames frames,
+            PlanInSight plan,
+            ExpectedDay expected,
+            CommunityCalendar calendar,
+            WorkingDays days,
+            Commands commands,
+            ReplanMilestone replan) {
         this.access = access;
         this.frames = frames;
         this.plan = plan;
@@ -123,7 +131,9 @@ class PlanPages {
     private String preview(String id, SentPlan sent, Model model) {
         model.addAttribute("previewing", true);
         try {
-            model.addAttribute("moves", PlanPreview.of(replan.preview(Ids.ofInitiative(id), sent)).moves());
+            model.addAttribute(
+                    "moves",
+                    PlanPreview.of(replan.preview(Ids.ofInitiative(id), sent)).moves());
         } catch (FormInvalid invalid) {
             return refused(id, sent, invalid, model);
         }

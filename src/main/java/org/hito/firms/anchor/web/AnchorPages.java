@@ -28,7 +28,13 @@ class AnchorPages {
     private final Initiatives initiatives;
     private final Commands commands;
 
-    AnchorPages(AnchorFirms anchors, DrawAnchors draw, InitiativeFrames frames, People people, Initiatives initiatives, Commands commands) {
+    AnchorPages(
+            AnchorFirms anchors,
+            DrawAnchors draw,
+            InitiativeFrames frames,
+            People people,
+            Initiatives initiatives,
+            Commands commands) {
         this.anchors = anchors;
         this.draw = draw;
         this.frames = frames;

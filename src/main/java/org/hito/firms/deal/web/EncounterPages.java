@@ -46,7 +46,15 @@ class EncounterPages {
     private final Initiatives initiatives;
     private final Commands commands;
 
-    EncounterPages(Encounters encounters, EncounterChanges changes, Deals deals, EncounterResults results, MyTasks tasks, InitiativeFrames frames, Initiatives initiatives, Commands commands) {
+    EncounterPages(
+            Encounters encounters,
+            EncounterChanges changes,
+            Deals deals,
+            EncounterResults results,
+            MyTasks tasks,
+            InitiativeFrames frames,
+            Initiatives initiatives,
+            Commands commands) {
         this.encounters = encounters;
         this.changes = changes;
         this.deals = deals;
@@ -117,8 +125,7 @@ class EncounterPages {
         model.addAttribute("callsOff", commands.permits(CallOffEncounter.class, it));
         model.addAttribute("invites", commands.permits(InviteFirms.class, it));
         model.addAttribute("notes", commands.permits(NoteGuest.class, it));
-        model.addAttribute(
-                "corrects", commands.permits(RecordDeal.class, it));
+        model.addAttribute("corrects", commands.permits(RecordDeal.class, it));
         model.addAttribute("changed", changes.of(it.id()));
         model.addAttribute("tasks", tasks.about(it.id().toString()));
         return "business/encounter";

@@ -1,6 +1,5 @@
 package org.hito.firms.encounter.web;
 
-import org.hito.firms.encounter.SentMarks;
 import java.util.List;
 import org.hito.command.Commands;
 import org.hito.command.NotACommand;
@@ -9,6 +8,7 @@ import org.hito.firms.encounter.Encounter;
 import org.hito.firms.encounter.Encounters;
 import org.hito.firms.encounter.Guest;
 import org.hito.firms.encounter.MarkGuests;
+import org.hito.firms.encounter.SentMarks;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.past.TodayOnly;
@@ -38,7 +38,12 @@ class DoorPages {
     private final Assets assets;
     private final Commands commands;
 
-    DoorPages(Encounters encounters, InitiativeFrames frames, CommunityCalendar calendar, Assets assets, Commands commands) {
+    DoorPages(
+            Encounters encounters,
+            InitiativeFrames frames,
+            CommunityCalendar calendar,
+            Assets assets,
+            Commands commands) {
         this.encounters = encounters;
         this.frames = frames;
         this.calendar = calendar;

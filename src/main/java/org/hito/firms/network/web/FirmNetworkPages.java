@@ -28,7 +28,12 @@ class FirmNetworkPages {
     private final InitiativeAccess access;
     private final Commands commands;
 
-    FirmNetworkPages(FirmNetworks networks, InitiativeFrames frames, Documents documents, InitiativeAccess access, Commands commands) {
+    FirmNetworkPages(
+            FirmNetworks networks,
+            InitiativeFrames frames,
+            Documents documents,
+            InitiativeAccess access,
+            Commands commands) {
         this.networks = networks;
         this.frames = frames;
         this.documents = documents;

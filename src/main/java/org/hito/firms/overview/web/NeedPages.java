@@ -41,7 +41,15 @@ class NeedPages {
     private final Initiatives initiatives;
     private final Commands commands;
 
-    NeedPages(Needs needs, RecordNeed record, FirmQuestions questions, LeavingFirms leaving, InitiativeFrames frames, People people, Initiatives initiatives, Commands commands) {
+    NeedPages(
+            Needs needs,
+            RecordNeed record,
+            FirmQuestions questions,
+            LeavingFirms leaving,
+            InitiativeFrames frames,
+            People people,
+            Initiatives initiatives,
+            Commands commands) {
         this.needs = needs;
         this.record = record;
         this.questions = questions;

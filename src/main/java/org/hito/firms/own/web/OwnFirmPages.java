@@ -53,7 +53,8 @@ class OwnFirmPages {
     private final FormCommands commands;
     private final Commands runner;
 
-    OwnFirmPages(OwnFirm firm, Initiatives initiatives, TaskBrowserForm browser, FormCommands commands, Commands runner) {
+    OwnFirmPages(
+            OwnFirm firm, Initiatives initiatives, TaskBrowserForm browser, FormCommands commands, Commands runner) {
         this.firm = firm;
         this.initiatives = initiatives;
         this.browser = browser;
@@ -102,7 +103,12 @@ class OwnFirmPages {
         Handed handed = firm.needForm();
         MultiValueMap<String, String> typed = browser.typed(params);
         try {
-            return said(handed, typed, data -> commands.submit(StateOwnNeed.class, initiative.id(), data), "business.own.need.said", flash);
+            return said(
+                    handed,
+                    typed,
+                    data -> commands.submit(StateOwnNeed.class, initiative.id(), data),
+                    "business.own.need.said",
+                    flash);
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             return toSayNeed(initiative, handed, again(handed, typed), invalid.fieldErrors(), model);
@@ -139,7 +145,12 @@ class OwnFirmPages {
         Handed handed = firm.handed(opened);
         MultiValueMap<String, String> typed = browser.typed(params);
         try {
-            return said(handed, typed, data -> runner.run(AnswerOwnQuestion.class, Target.of(of(id)), new SentForm(data, null)), "business.own.answered", flash);
+            return said(
+                    handed,
+                    typed,
+                    data -> runner.run(AnswerOwnQuestion.class, Target.of(of(id)), new SentForm(data, null)),
+                    "business.own.answered",
+                    flash);
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             return toAnswer(opened, handed, again(handed, typed), invalid.fieldErrors(), model);

@@ -36,7 +36,12 @@ class ChargePages {
     private final Documents documents;
     private final SettledThings settled;
 
-    ChargePages(ChargeList charges, ChargeViews views, InitiativeAccess access, Documents documents, SettledThings settled) {
+    ChargePages(
+            ChargeList charges,
+            ChargeViews views,
+            InitiativeAccess access,
+            Documents documents,
+            SettledThings settled) {
         this.charges = charges;
         this.views = views;
         this.access = access;

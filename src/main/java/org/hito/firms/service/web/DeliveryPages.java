@@ -39,7 +39,12 @@ class DeliveryPages {
     private final StartFormPage page;
     private final FormCommands commands;
 
-    DeliveryPages(Services services, DeliverService deliver, Organisations organisations, StartFormPage page, FormCommands commands) {
+    DeliveryPages(
+            Services services,
+            DeliverService deliver,
+            Organisations organisations,
+            StartFormPage page,
+            FormCommands commands) {
         this.services = services;
         this.deliver = deliver;
         this.organisations = organisations;
@@ -82,7 +87,8 @@ class DeliveryPages {
     @PostMapping("/deliver")
     String deliver(@PathVariable String id, NativeWebRequest request, Model model, RedirectAttributes flash) {
         ClusterService service = find(id);
-        Handed handed = deliver.forFirm(commands.form(DeliverService.class, service.id()), request.getParameter("firm"));
+        Handed handed =
+                deliver.forFirm(commands.form(DeliverService.class, service.id()), request.getParameter("firm"));
         String view = page.sent(around(service), handed, request, model, data -> {
             commands.submit(DeliverService.class, service.id(), data);
             flash.addFlashAttribute("notice", "delivery.delivered");

@@ -40,7 +40,14 @@ class ServicePages {
     private final InitiativeFrames frames;
     private final Commands commands;
 
-    ServicePages(Services services, ChargeList charges, OnceInAWindow window, InitiativeAccess access, Initiatives initiatives, InitiativeFrames frames, Commands commands) {
+    ServicePages(
+            Services services,
+            ChargeList charges,
+            OnceInAWindow window,
+            InitiativeAccess access,
+            Initiatives initiatives,
+            InitiativeFrames frames,
+            Commands commands) {
         this.services = services;
         this.charges = charges;
         this.window = window;

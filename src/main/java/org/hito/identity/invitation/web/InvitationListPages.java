@@ -94,7 +94,8 @@ class InvitationListPages {
     /** Links are shown by this answer alone. */
     @PostMapping("/{id}/send")
     ModelAndView send(@PathVariable UUID id, HttpServletRequest request, RedirectAttributes redirect) {
-        List<InvitedOfList> sent = commands.run(SendInvitationList.class, Target.of(request).withId(id));
+        List<InvitedOfList> sent =
+                commands.run(SendInvitationList.class, Target.of(request).withId(id));
         List<InvitedOfList> byHand =
                 sent.stream().filter(it -> it.sent().path() != null).toList();
         if (byHand.isEmpty()) {

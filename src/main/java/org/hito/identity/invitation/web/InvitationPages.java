@@ -114,7 +114,9 @@ class InvitationPages {
     @PostMapping("/{id}/again")
     ModelAndView again(
             @PathVariable UUID id, @RequestParam(defaultValue = "false") boolean byHand, RedirectAttributes redirect) {
-        return told(commands.run(RenewPersonInvitation.class, Target.of(id), new RenewPersonInvitation.AnotherLink(byHand)), redirect);
+        return told(
+                commands.run(RenewPersonInvitation.class, Target.of(id), new RenewPersonInvitation.AnotherLink(byHand)),
+                redirect);
     }
 
     /** A link is shown by this answer and not by a redirect: what passes through a redirect is kept in the session. */

@@ -43,7 +43,8 @@ class NewcomerPages {
     ModelAndView letIn(
             @PathVariable UUID id, @RequestParam(defaultValue = "") Set<Role> roles, RedirectAttributes redirect) {
         try {
-            redirect.addFlashAttribute("letIn", commands.run(AdmitNewcomer.class, Target.of(id), new AdmitNewcomer.GivenRoles(roles)));
+            redirect.addFlashAttribute(
+                    "letIn", commands.run(AdmitNewcomer.class, Target.of(id), new AdmitNewcomer.GivenRoles(roles)));
             return new ModelAndView("redirect:/newcomers");
         } catch (FieldsRefused refused) {
             return filled(Refused.page(PAGE, refused)).addObject("asked", id).addObject("given", roles);
@@ -54,6 +55,7 @@ class NewcomerPages {
         List<Newcomers.Newcomer> waiting = newcomers.all();
         return page.addObject("newcomers", waiting)
                 .addObject("allRoles", Role.values())
-                .addObject("mayChange", waiting.stream().anyMatch(it -> commands.permits(AdmitNewcomer.class, it.id())));
+                .addObject(
+                        "mayChange", waiting.stream().anyMatch(it -> commands.permits(AdmitNewcomer.class, it.id())));
     }
 }

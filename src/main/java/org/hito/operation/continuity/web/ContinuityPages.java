@@ -62,7 +62,13 @@ class ContinuityPages {
             RedirectAttributes flash) {
         SentBacking sent = new SentBacking(kind, name, day, null);
         model.addAttribute("sent", sent);
-        return done(id, "operation.backing.done.added", response, model, flash, it -> commands.run(AddBacking.class, it, sent));
+        return done(
+                id,
+                "operation.backing.done.added",
+                response,
+                model,
+                flash,
+                it -> commands.run(AddBacking.class, it, sent));
     }
 
     @PostMapping("/{backing}")
@@ -82,11 +88,17 @@ class ContinuityPages {
                 response,
                 model,
                 flash,
-                it -> commands.run(PrepareBackingEnd.class, it.with("backing", of), new SentPreparation(prepared, null)));
+                it -> commands.run(
+                        PrepareBackingEnd.class, it.with("backing", of), new SentPreparation(prepared, null)));
     }
 
     private String done(
-            String id, String notice, HttpServletResponse response, Model model, RedirectAttributes flash, Consumer<Target> command) {
+            String id,
+            String notice,
+            HttpServletResponse response,
+            Model model,
+            RedirectAttributes flash,
+            Consumer<Target> command) {
         UUID initiative = Ids.ofInitiative(id);
         try {
             command.accept(Target.of(initiative));

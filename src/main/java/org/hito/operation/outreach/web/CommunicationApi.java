@@ -67,9 +67,9 @@ class CommunicationApi {
     @Component
     static class View implements ApiView<Communication, CommunicationJson> {
 
-    @Override
-    public CommunicationJson view(Communication communication) {
-        return CommunicationJson.of(communication);
-    }
+        @Override
+        public CommunicationJson view(Communication communication) {
+            return CommunicationJson.of(communication);
+        }
     }
 }

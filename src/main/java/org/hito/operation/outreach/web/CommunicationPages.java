@@ -25,7 +25,8 @@ class CommunicationPages {
     private final InitiativeFrames frames;
     private final Commands commands;
 
-    CommunicationPages(Communications communications, InitiativeAccess access, InitiativeFrames frames, Commands commands) {
+    CommunicationPages(
+            Communications communications, InitiativeAccess access, InitiativeFrames frames, Commands commands) {
         this.communications = communications;
         this.access = access;
         this.frames = frames;

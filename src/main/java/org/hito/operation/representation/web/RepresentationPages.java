@@ -28,7 +28,13 @@ class RepresentationPages {
     private final InitiativeAccess access;
     private final Commands commands;
 
-    RepresentationPages(ReadRepresentations read, InitiativeFrames frames, Documents documents, People people, InitiativeAccess access, Commands commands) {
+    RepresentationPages(
+            ReadRepresentations read,
+            InitiativeFrames frames,
+            Documents documents,
+            People people,
+            InitiativeAccess access,
+            Commands commands) {
         this.read = read;
         this.frames = frames;
         this.documents = documents;

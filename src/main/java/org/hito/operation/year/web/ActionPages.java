@@ -50,7 +50,15 @@ class ActionPages {
     private final ActionAccess access;
     private final Commands commands;
 
-    ActionPages(TellAction tell, ActionStart start, WaitingActions waiting, StartingPoints points, ActionLinks links, InitiativeFrames frames, ActionAccess access, Commands commands) {
+    ActionPages(
+            TellAction tell,
+            ActionStart start,
+            WaitingActions waiting,
+            StartingPoints points,
+            ActionLinks links,
+            InitiativeFrames frames,
+            ActionAccess access,
+            Commands commands) {
         this.tell = tell;
         this.start = start;
         this.waiting = waiting;
@@ -136,8 +144,7 @@ class ActionPages {
         model.addAttribute("previewing", true);
         try {
             model.addAttribute(
-                    "moves",
-                    ActionPreview.of(tell.preview(subject, sent)).moves());
+                    "moves", ActionPreview.of(tell.preview(subject, sent)).moves());
         } catch (FormInvalid invalid) {
             model.addAttribute("errors", invalid.errors());
         }
@@ -151,12 +158,8 @@ class ActionPages {
         model.addAttribute("initiative", frames.of(year.initiative()));
         model.addAttribute("year", year.number());
         model.addAttribute("action", action);
-        model.addAttribute(
-                "missing",
-                start.missing(year, action).orElse(null));
-        model.addAttribute(
-                "awaited",
-                action.ahead() ? waiting.awaited(year, action.id()) : List.of());
+        model.addAttribute("missing", start.missing(year, action).orElse(null));
+        model.addAttribute("awaited", action.ahead() ? waiting.awaited(year, action.id()) : List.of());
         model.addAttribute("from", points.of(action.id()));
         model.addAttribute("owned", links.of(action.id()).orElse(null));
         model.addAttribute("sent", sent);

@@ -38,7 +38,13 @@ class OwnerPages {
     private final CommunityCalendar calendar;
     private final ProgressRules rules;
 
-    OwnerPages(ActionLinks links, ActionStart start, WaitingActions waiting, Initiatives initiatives, CommunityCalendar calendar, ProgressRules rules) {
+    OwnerPages(
+            ActionLinks links,
+            ActionStart start,
+            WaitingActions waiting,
+            Initiatives initiatives,
+            CommunityCalendar calendar,
+            ProgressRules rules) {
         this.links = links;
         this.start = start;
         this.waiting = waiting;
@@ -55,7 +61,9 @@ class OwnerPages {
     }
 
     @PostMapping
-    @NotACommand(value = NotACommand.Reason.SECRET_LINK, api = "POST /api/initiatives/{id}/years/{year}/actions/{action}")
+    @NotACommand(
+            value = NotACommand.Reason.SECRET_LINK,
+            api = "POST /api/initiatives/{id}/years/{year}/actions/{action}")
     String tell(
             @PathVariable String secret,
             @RequestParam(required = false) @Nullable Integer progress,

@@ -40,7 +40,13 @@ class YearApi {
     private final ActionAccess access;
     private final TellAction tell;
 
-    YearApi(VisibleYears years, YearActions actions, ReadYear read, CommunityCalendar calendar, ActionAccess access, TellAction tell) {
+    YearApi(
+            VisibleYears years,
+            YearActions actions,
+            ReadYear read,
+            CommunityCalendar calendar,
+            ActionAccess access,
+            TellAction tell) {
         this.years = years;
         this.actions = actions;
         this.read = read;

@@ -43,7 +43,15 @@ class YearPages {
     private final Initiatives initiatives;
     private final Commands commands;
 
-    YearPages(VisibleYears years, ReadYear read, ReadIndicators indicators, ConditionList conditions, InitiativeFrames frames, YearActions actions, Initiatives initiatives, Commands commands) {
+    YearPages(
+            VisibleYears years,
+            ReadYear read,
+            ReadIndicators indicators,
+            ConditionList conditions,
+            InitiativeFrames frames,
+            YearActions actions,
+            Initiatives initiatives,
+            Commands commands) {
         this.years = years;
         this.read = read;
         this.indicators = indicators;
@@ -84,13 +92,18 @@ class YearPages {
                         .filter(it -> it.reading() == Reading.ON_COURSE)
                         .count());
         model.addAttribute("working", year.status() == YearStatus.APPROVED);
-        model.addAttribute("tells", actions.of(year.id()).stream().limit(1).anyMatch(it -> commands.permits(TellAction.class, new PlannedAction(year, it))));
+        model.addAttribute(
+                "tells",
+                actions.of(year.id()).stream()
+                        .limit(1)
+                        .anyMatch(it -> commands.permits(TellAction.class, new PlannedAction(year, it))));
         List<YearPaper> papers = years.papers(year);
         model.addAttribute("papers", papers);
         model.addAttribute("conditions", conditions(initiative, papers));
         model.addAttribute(
                 "designs",
-                year.status() != YearStatus.CLOSED && commands.permits(DesignEvaluation.class, initiatives.get(initiative)));
+                year.status() != YearStatus.CLOSED
+                        && commands.permits(DesignEvaluation.class, initiatives.get(initiative)));
         return "operation/year";
     }
 

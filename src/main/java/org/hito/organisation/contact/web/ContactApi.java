@@ -3,8 +3,6 @@ package org.hito.organisation.contact.web;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
 import org.hito.identity.erasure.Erasure;
-import org.hito.identity.erasure.Erasure;
-import org.hito.identity.erasure.Ground;
 import org.hito.organisation.contact.Contact;
 import org.hito.organisation.contact.Contacts;
 import org.hito.organisation.contact.EraseContact;

@@ -26,7 +26,8 @@ class ContactPages {
     private final ContactJson json;
     private final Commands commands;
 
-    ContactPages(Contacts contacts, InviteContact invite, Organisations organisations, ContactJson json, Commands commands) {
+    ContactPages(
+            Contacts contacts, InviteContact invite, Organisations organisations, ContactJson json, Commands commands) {
         this.contacts = contacts;
         this.invite = invite;
         this.organisations = organisations;

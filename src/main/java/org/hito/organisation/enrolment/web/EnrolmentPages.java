@@ -24,7 +24,12 @@ class EnrolmentPages {
     private final InitiativeFrames frames;
     private final Commands commands;
 
-    EnrolmentPages(Enrolments enrolments, EnrolmentViews views, InitiativeAccess access, InitiativeFrames frames, Commands commands) {
+    EnrolmentPages(
+            Enrolments enrolments,
+            EnrolmentViews views,
+            InitiativeAccess access,
+            InitiativeFrames frames,
+            Commands commands) {
         this.enrolments = enrolments;
         this.views = views;
         this.access = access;
@@ -36,7 +41,8 @@ class EnrolmentPages {
     String list(@PathVariable String id, Model model) {
         UUID initiative = Ids.ofInitiative(id);
         model.addAttribute(
-                "enrolments", enrolments.of(initiative).stream().map(views::view).toList());
+                "enrolments",
+                enrolments.of(initiative).stream().map(views::view).toList());
         Initiative visible = access.visible(initiative);
         InitiativeFrame shown = frames.of(visible);
         model.addAttribute("shown", shown);

@@ -29,7 +29,13 @@ public class EnrolmentViews implements ApiView<Enrolment, EnrolmentView> {
     private final MessageSource texts;
     private final Commands commands;
 
-    EnrolmentViews(Initiatives initiatives, InitiativeAccess access, People people, CommunityCalendar calendar, MessageSource texts, Commands commands) {
+    EnrolmentViews(
+            Initiatives initiatives,
+            InitiativeAccess access,
+            People people,
+            CommunityCalendar calendar,
+            MessageSource texts,
+            Commands commands) {
         this.initiatives = initiatives;
         this.access = access;
         this.people = people;

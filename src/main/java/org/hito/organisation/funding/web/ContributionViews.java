@@ -41,7 +41,15 @@ class ContributionViews implements ApiView<Contribution, ContributionJson> {
     private final CommunityCalendar calendar;
     private final Commands commands;
 
-    ContributionViews(ContributionList list, Contributions contributions, Initiatives initiatives, ProjectsFunded projects, SettledThings settled, People people, CommunityCalendar calendar, Commands commands) {
+    ContributionViews(
+            ContributionList list,
+            Contributions contributions,
+            Initiatives initiatives,
+            ProjectsFunded projects,
+            SettledThings settled,
+            People people,
+            CommunityCalendar calendar,
+            Commands commands) {
         this.list = list;
         this.contributions = contributions;
         this.initiatives = initiatives;

@@ -41,7 +41,15 @@ class FundingPages {
     private final Amounts amounts;
     private final MessageSource texts;
 
-    FundingPages(FundingOfInitiative funding, ServiceIncome services, ContributionViews views, InitiativeAccess access, TeamAccess team, InitiativeFrames frames, Amounts amounts, MessageSource texts) {
+    FundingPages(
+            FundingOfInitiative funding,
+            ServiceIncome services,
+            ContributionViews views,
+            InitiativeAccess access,
+            TeamAccess team,
+            InitiativeFrames frames,
+            Amounts amounts,
+            MessageSource texts) {
         this.funding = funding;
         this.services = services;
         this.views = views;

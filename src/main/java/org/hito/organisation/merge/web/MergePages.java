@@ -1,6 +1,5 @@
 package org.hito.organisation.merge.web;
 
-import org.hito.organisation.merge.SentMerge;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Arrays;
 import java.util.List;
@@ -13,6 +12,7 @@ import org.hito.organisation.enrolment.MergeEnrolments;
 import org.hito.organisation.merge.Duplicates;
 import org.hito.organisation.merge.MergeField;
 import org.hito.organisation.merge.MergeOrganisations;
+import org.hito.organisation.merge.SentMerge;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.AfterRequest;
@@ -43,7 +43,12 @@ class MergePages {
     private final Initiatives initiatives;
     private final Commands commands;
 
-    MergePages(Duplicates duplicates, Organisations organisations, MergeEnrolments enrolments, Initiatives initiatives, Commands commands) {
+    MergePages(
+            Duplicates duplicates,
+            Organisations organisations,
+            MergeEnrolments enrolments,
+            Initiatives initiatives,
+            Commands commands) {
         this.duplicates = duplicates;
         this.organisations = organisations;
         this.enrolments = enrolments;
@@ -79,7 +84,10 @@ class MergePages {
                 .filter(it -> FROM_OTHER.equals(typed.getFirst("from-" + it)))
                 .toList();
         try {
-            commands.run(MergeOrganisations.class, Target.of(Ids.of(id, "problem.actor-not-found")), new SentMerge(other, taken, typed.getFirst("primary"), typed.getFirst("grounds"), Map.of()));
+            commands.run(
+                    MergeOrganisations.class,
+                    Target.of(Ids.of(id, "problem.actor-not-found")),
+                    new SentMerge(other, taken, typed.getFirst("primary"), typed.getFirst("grounds"), Map.of()));
             flash.addFlashAttribute("notice", "actor.merge.done");
             return "redirect:/actors/" + find(id).id();
         } catch (FormInvalid invalid) {

@@ -83,11 +83,7 @@ class GivenAndReceived {
     /** The same for the page of the organisation. */
     List<Section> sections(PageOf<Contribution> gave, PageOf<Line> got) {
         return Stream.of(
-                        section(
-                                Topic.GOT,
-                                "delivery.received",
-                                counted("delivery.got.number", got),
-                                got.items()),
+                        section(Topic.GOT, "delivery.received", counted("delivery.got.number", got), got.items()),
                         section(
                                 Topic.GAVE,
                                 "delivery.given",

@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.command.Commands;
 import org.hito.command.None;
-import org.hito.firms.service.ServiceDelivery;
 import org.hito.initiative.Initiative;
 import org.hito.organisation.contact.Contacts;
 import org.hito.organisation.enrolment.Enrolment;
@@ -57,7 +56,15 @@ class OrganisationPages {
     private final MessageSource messages;
     private final Commands commands;
 
-    OrganisationPages(Organisations organisations, GivenAndReceived givenAndReceived, Contacts contacts, Enrolments enrolments, EnrolmentViews enrolmentViews, Glances glances, MessageSource messages, Commands commands) {
+    OrganisationPages(
+            Organisations organisations,
+            GivenAndReceived givenAndReceived,
+            Contacts contacts,
+            Enrolments enrolments,
+            EnrolmentViews enrolmentViews,
+            Glances glances,
+            MessageSource messages,
+            Commands commands) {
         this.organisations = organisations;
         this.givenAndReceived = givenAndReceived;
         this.contacts = contacts;

@@ -26,7 +26,12 @@ class WorkingGroupPages {
     private final InitiativeAccess initiativeAccess;
     private final Commands commands;
 
-    WorkingGroupPages(GroupViews groups, ProjectAccess access, Initiatives initiatives, InitiativeAccess initiativeAccess, Commands commands) {
+    WorkingGroupPages(
+            GroupViews groups,
+            ProjectAccess access,
+            Initiatives initiatives,
+            InitiativeAccess initiativeAccess,
+            Commands commands) {
         this.groups = groups;
         this.access = access;
         this.initiatives = initiatives;
@@ -42,10 +47,7 @@ class WorkingGroupPages {
         model.addAttribute("initiativeName", initiative.name());
         model.addAttribute("seesInitiative", initiativeAccess.seesMoreThanName(initiative));
         model.addAttribute("mayChange", commands.permits(ChangeWorkingGroup.class, group));
-        model.addAttribute(
-                "mayPropose",
-                group.open()
-                        && commands.permits(ProposeProjectStart.class, initiative));
+        model.addAttribute("mayPropose", group.open() && commands.permits(ProposeProjectStart.class, initiative));
         return "project/group";
     }
 

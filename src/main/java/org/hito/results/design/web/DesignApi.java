@@ -58,9 +58,9 @@ class DesignApi {
     @Component
     static class View implements ApiView<EvaluationDesign, DesignJson> {
 
-    @Override
-    public DesignJson view(EvaluationDesign design) {
-        return DesignJson.of(design);
-    }
+        @Override
+        public DesignJson view(EvaluationDesign design) {
+            return DesignJson.of(design);
+        }
     }
 }

@@ -33,7 +33,13 @@ class DesignPages {
     private final People people;
     private final Commands commands;
 
-    DesignPages(EvaluationDesigns designs, Indicators indicators, InitiativeAccess access, InitiativeFrames frames, People people, Commands commands) {
+    DesignPages(
+            EvaluationDesigns designs,
+            Indicators indicators,
+            InitiativeAccess access,
+            InitiativeFrames frames,
+            People people,
+            Commands commands) {
         this.designs = designs;
         this.indicators = indicators;
         this.access = access;

@@ -38,7 +38,13 @@ class IndicatorApi implements ApiView<Indicator, IndicatorJson> {
     private final People people;
     private final Commands commands;
 
-    IndicatorApi(ReadIndicators reading, Indicators indicators, Measurements measurements, BaselineChanges changes, People people, Commands commands) {
+    IndicatorApi(
+            ReadIndicators reading,
+            Indicators indicators,
+            Measurements measurements,
+            BaselineChanges changes,
+            People people,
+            Commands commands) {
         this.reading = reading;
         this.indicators = indicators;
         this.measurements = measurements;
@@ -131,9 +137,9 @@ class IndicatorApi implements ApiView<Indicator, IndicatorJson> {
             this.people = people;
         }
 
-    @Override
-    public MeasurementJson view(Measurement measurement) {
-        return json(measurement, people.all(List.of(measurement.recordedBy())));
-    }
+        @Override
+        public MeasurementJson view(Measurement measurement) {
+            return json(measurement, people.all(List.of(measurement.recordedBy())));
+        }
     }
 }

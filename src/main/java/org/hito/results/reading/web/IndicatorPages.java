@@ -40,7 +40,15 @@ class IndicatorPages {
     private final Documents documents;
     private final Commands commands;
 
-    IndicatorPages(ReadIndicators reading, Indicators indicators, BaselineChanges changes, RoundList rounds, Initiatives initiatives, People people, Documents documents, Commands commands) {
+    IndicatorPages(
+            ReadIndicators reading,
+            Indicators indicators,
+            BaselineChanges changes,
+            RoundList rounds,
+            Initiatives initiatives,
+            People people,
+            Documents documents,
+            Commands commands) {
         this.reading = reading;
         this.indicators = indicators;
         this.changes = changes;

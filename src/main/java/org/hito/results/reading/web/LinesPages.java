@@ -48,7 +48,13 @@ class LinesPages {
     private final MessageSource messages;
     private final Commands commands;
 
-    LinesPages(RecordLines record, Indicators indicators, TeamAccess team, InitiativeFrames frames, MessageSource messages, Commands commands) {
+    LinesPages(
+            RecordLines record,
+            Indicators indicators,
+            TeamAccess team,
+            InitiativeFrames frames,
+            MessageSource messages,
+            Commands commands) {
         this.record = record;
         this.indicators = indicators;
         this.team = team;
@@ -133,7 +139,8 @@ class LinesPages {
             Model model,
             RedirectAttributes flash) {
         UUID initiative = Ids.ofInitiative(id);
-        RecordValidLines.TakenIn taken = commands.run(RecordValidLines.class, Target.of(initiative), new RecordValidLines.SentText(text, null));
+        RecordValidLines.TakenIn taken =
+                commands.run(RecordValidLines.class, Target.of(initiative), new RecordValidLines.SentText(text, null));
         if (taken.left().isEmpty()) {
             return noted(initiative, flash);
         }

@@ -36,7 +36,13 @@ class ResultsPages {
     private final InitiativeFrames frames;
     private final Commands commands;
 
-    ResultsPages(ReadIndicators reading, PlannedIndicators planned, EvaluationDesigns designs, InitiativeAccess access, InitiativeFrames frames, Commands commands) {
+    ResultsPages(
+            ReadIndicators reading,
+            PlannedIndicators planned,
+            EvaluationDesigns designs,
+            InitiativeAccess access,
+            InitiativeFrames frames,
+            Commands commands) {
         this.reading = reading;
         this.planned = planned;
         this.designs = designs;

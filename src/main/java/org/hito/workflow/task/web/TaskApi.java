@@ -49,7 +49,13 @@ class TaskApi {
     private final FormCommands commands;
     private final FormSubmission submission;
 
-    TaskApi(MyTasks tasks, HandleTask handle, CompleteTask complete, TaskForms forms, FormCommands commands, FormSubmission submission) {
+    TaskApi(
+            MyTasks tasks,
+            HandleTask handle,
+            CompleteTask complete,
+            TaskForms forms,
+            FormCommands commands,
+            FormSubmission submission) {
         this.tasks = tasks;
         this.handle = handle;
         this.complete = complete;
