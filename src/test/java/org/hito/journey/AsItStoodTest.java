@@ -86,9 +86,9 @@ class AsItStoodTest {
 
     /** Names what differs: two long answers side by side tell nobody. */
     private static void compare(String where, JsonNode then, JsonNode asOf, List<String> different) {
-        if (where.endsWith("/may")) {
-            // Nothing is permitted on a past date.
-            if (!asOf.isEmpty()) {
+        if (where.endsWith("/may") || where.endsWith("/fixed")) {
+            // Nothing is permitted on a past date, so no reason is given for a single denial either.
+            if (!asOf.isEmpty() || asOf.isString()) {
                 different.add(where + " permits " + asOf);
             }
         } else if (then.isContainer() && then.getNodeType() == asOf.getNodeType() && then.size() == asOf.size()) {

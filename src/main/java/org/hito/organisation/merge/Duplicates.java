@@ -1,5 +1,6 @@
 package org.hito.organisation.merge;
 
+import org.hito.platform.PastMoment;
 import java.util.List;
 import java.util.UUID;
 import org.hito.organisation.register.Organisations;
@@ -64,6 +65,10 @@ public class Duplicates {
     }
 
     private int compare() {
+        if (PastMoment.read() != null) {
+            // Comparing stores its results, and the past is read-only.
+            return 0;
+        }
         return jdbc.sql("SELECT organisations_compare(?)")
                 .param(AT_ONCE)
                 .query(Integer.class)

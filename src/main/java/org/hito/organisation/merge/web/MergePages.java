@@ -56,6 +56,7 @@ class MergePages {
         this.commands = commands;
     }
 
+    @TodayOnly
     @GetMapping("/duplicates")
     String duplicates(Model model) {
         Duplicates.Progress progress = duplicates.compareSome();
