@@ -4,8 +4,6 @@
  */
 @ApplicationModule(
         allowedDependencies = {
-            "admin",
-            "admin :: *",
             "audit",
             "audit :: *",
             "command",
