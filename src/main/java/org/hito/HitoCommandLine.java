@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import org.hito.admin.backup.Commands;
+import org.hito.admin.backup.BackupCommands;
 import org.hito.admin.backup.Outcome;
 import org.hito.platform.startup.ProgramVersion;
 import org.hito.platform.startup.StartupRefused;
@@ -173,23 +173,23 @@ public final class HitoCommandLine implements Callable<Integer> {
 
     @Command(name = "backup", description = "Write a self-contained backup. The server may be running.")
     int backup(@Parameters(paramLabel = "FOLDER", description = "Where the backup is written.") Path folder) {
-        out.println(Commands.with(settings).backup(folder));
+        out.println(BackupCommands.with(settings).backup(folder));
         return OK;
     }
 
     @Command(name = "check", description = "Restore a backup into a temporary database and verify it.")
     int check(@Parameters(paramLabel = "FILE", description = "The backup, a zip file.") Path file) {
-        return report(Commands.with(settings).check(file), FAILED);
+        return report(BackupCommands.with(settings).check(file), FAILED);
     }
 
     @Command(name = "restore", description = "Restore a backup and verify it. Stop the server first.")
     int restore(@Parameters(paramLabel = "FILE", description = "The backup, a zip file.") Path file) {
-        return report(Commands.with(settings).restore(file, replace), RESTORED_WITH_PROBLEMS);
+        return report(BackupCommands.with(settings).restore(file, replace), RESTORED_WITH_PROBLEMS);
     }
 
     @Command(name = "join", description = "Prepare the data folder of a second instance on the same database.")
     int join() {
-        out.println(Commands.with(settings).join());
+        out.println(BackupCommands.with(settings).join());
         return OK;
     }
 

@@ -16,10 +16,13 @@ import org.springframework.web.util.UriComponentsBuilder;
 /** The path variables and request parameters that identify a command's subject. */
 public record Target(Map<String, String> variables, MultiValueMap<String, String> parameters) {
 
+    /** For commands that act on no record. */
+    public static final Target NONE = new Target(Map.of(), MultiValueMap.fromMultiValue(Map.of()));
+
     private static final String ID = "id";
 
     public static Target of(@Nullable UUID id) {
-        return new Target(id == null ? Map.of() : Map.of(ID, id.toString()), new LinkedMultiValueMap<>());
+        return NONE.withId(id);
     }
 
     @SuppressWarnings("unchecked")

@@ -1,7 +1,6 @@
 package org.hito.identity;
 
 import java.util.Objects;
-import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -42,7 +41,7 @@ public class ChangeOwnPassword
 
     /** The target of a change in a browser, whose session stays open. */
     public static Target inSession(String id) {
-        return Target.of((UUID) null).with(SESSION, id);
+        return Target.NONE.with(SESSION, id);
     }
 
     @Override

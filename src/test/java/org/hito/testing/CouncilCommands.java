@@ -67,7 +67,7 @@ public class CouncilCommands {
     }
 
     public UUID addBody(BodyKind kind, String name, CouncilRule rule, @Nullable UUID initiative) {
-        return commands.run(AddBody.class, Target.of((UUID) null), new AddBody.NewBody(kind, name, rule, initiative))
+        return commands.run(AddBody.class, Target.NONE, new AddBody.NewBody(kind, name, rule, initiative))
                 .id();
     }
 

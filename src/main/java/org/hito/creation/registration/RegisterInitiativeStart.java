@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
 import org.hito.command.SubjectLoader;
@@ -89,7 +88,7 @@ public class RegisterInitiativeStart
 
     /** The target for an initiative of the demonstration. No route has this path variable, so no request can set it. */
     public static Target demonstration() {
-        return Target.of((UUID) null).with(DEMO, true);
+        return Target.NONE.with(DEMO, true);
     }
 
     @Override

@@ -96,7 +96,7 @@ class PeoplePages {
         try {
             var input = new AddPerson.PersonAdded(username, displayName, email, roles, firm);
             return withLink(
-                    commands.run(AddPerson.class, Target.of((UUID) null), input).value());
+                    commands.run(AddPerson.class, Target.NONE, input).value());
         } catch (FieldsRefused refused) {
             return Refused.page("identity/person-new", refused).addObject("entered", entered);
         }

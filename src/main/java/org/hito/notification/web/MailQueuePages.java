@@ -2,7 +2,6 @@ package org.hito.notification.web;
 
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.None;
 import org.hito.command.Target;
@@ -67,7 +66,7 @@ class MailQueuePages {
         redirect.addFlashAttribute(TEST_TO, to);
         try {
             SendTestMail.TestMailResult result =
-                    commands.run(SendTestMail.class, Target.of((UUID) null), new SendTestMail.TestMailRequest(to));
+                    commands.run(SendTestMail.class, Target.NONE, new SendTestMail.TestMailRequest(to));
             redirect.addFlashAttribute("notice", result.sent() ? result.explanation() : failure(result));
             redirect.addFlashAttribute("noticeTone", result.sent() ? "good" : "bad");
         } catch (BadInput invalid) {

@@ -85,7 +85,7 @@ class OldStepsIT {
         clock.moveTo(now.plus(Duration.ofDays(731)));
         UUID admin = as.view("admin").id();
         UUID hold = community.as(admin, () -> runner.run(
-                        SetRetentionHold.class, Target.of((UUID) null), new SetRetentionHold.NewHold(null, "Caso 12"))
+                        SetRetentionHold.class, Target.NONE, new SetRetentionHold.NewHold(null, "Caso 12"))
                 .id());
         steps.move();
         assertThat(count("engine_kept_process"))

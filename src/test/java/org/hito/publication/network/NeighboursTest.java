@@ -163,7 +163,7 @@ class NeighboursTest {
         assertThatThrownBy(() -> community.as(
                         director,
                         () -> runner.run(
-                                AddCommunity.class, Target.of((UUID) null), new AddCommunity.SentCommunity(address()))))
+                                AddCommunity.class, Target.NONE, new AddCommunity.SentCommunity(address()))))
                 .isInstanceOf(NotAllowed.class);
         PublicAddresses addresses = new PublicAddresses(false);
         for (String wrong : List.of(

@@ -99,7 +99,7 @@ class InvitationPages {
         }
         try {
             var input = new InvitePerson.InvitedPerson(displayName, email, roles, seat, language);
-            return told(commands.run(InvitePerson.class, Target.of((UUID) null), input), redirect);
+            return told(commands.run(InvitePerson.class, Target.NONE, input), redirect);
         } catch (FieldsRefused refused) {
             return form(Refused.page("identity/invitation-new", refused), entered);
         }

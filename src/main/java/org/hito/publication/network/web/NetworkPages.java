@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.ToIntFunction;
 import org.hito.command.Commands;
 import org.hito.command.None;
@@ -80,7 +79,7 @@ class NetworkPages {
             RedirectAttributes flash) {
         try {
             Neighbour added =
-                    commands.run(AddCommunity.class, Target.of((UUID) null), new AddCommunity.SentCommunity(address));
+                    commands.run(AddCommunity.class, Target.NONE, new AddCommunity.SentCommunity(address));
             boolean silent = added.told() == null;
             flash.addFlashAttribute("notice", silent ? "publication.network.silent" : "publication.network.named");
             flash.addFlashAttribute("noticeTone", silent ? "warm" : "good");

@@ -15,25 +15,25 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** The commands that work on an installation's data without starting the application. They read the same settings as the server. */
-public final class Commands {
+public final class BackupCommands {
 
     private final ConfigurableEnvironment settings;
 
     /** Only the settings, and none of the application. */
     static class Settings {}
 
-    private Commands(ConfigurableEnvironment settings) {
+    private BackupCommands(ConfigurableEnvironment settings) {
         this.settings = settings;
     }
 
     /** @param arguments settings from the command line, such as {@code --hito.data-dir=data} */
-    public static Commands with(List<String> arguments) {
+    public static BackupCommands with(List<String> arguments) {
         SpringApplication application = new SpringApplication(Settings.class);
         application.setWebApplicationType(WebApplicationType.NONE);
         application.setInitializers(List.of(new OwnZone(), new UnknownSettingsCheck()));
         application.setRegisterShutdownHook(false);
         try (var context = application.run(arguments.toArray(String[]::new))) {
-            return new Commands(context.getEnvironment());
+            return new BackupCommands(context.getEnvironment());
         }
     }
 
