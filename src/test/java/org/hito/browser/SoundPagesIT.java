@@ -1,14 +1,22 @@
 package org.hito.browser;
 
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.hito.audit.record.RecordTypes;
 import org.hito.browser.Visitor.Screen;
+import org.hito.journey.ApiClient;
+import org.hito.journey.ReadablePaths;
 import org.hito.organisation.sheet.ActorImport;
 import org.hito.organisation.sheet.AskedColumns;
 import org.hito.organisation.sheet.ColumnsTold;
@@ -21,8 +29,11 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 /** Every page, as somebody who may open it sees it, in both languages and schemes, on a desk and on a phone. */
 @WholeDemonstration
@@ -44,6 +55,16 @@ class SoundPagesIT {
     @Autowired
     CurrentActor currentActor;
 
+    @Autowired
+    @Qualifier("requestMappingHandlerMapping")
+    RequestMappingHandlerMapping mappings;
+
+    @Autowired
+    RecordTypes types;
+
+    @Autowired
+    MockMvc mvc;
+
     private String before = "";
     private @Nullable Visitor visitor;
 
@@ -59,8 +80,9 @@ class SoundPagesIT {
 
     /** One after the other by who looks at which screen, so that each comes once. */
     @TestFactory
-    Stream<DynamicTest> pages() {
+    Stream<DynamicTest> pages() throws Exception {
         List<Seen> seen = seen();
+        seen.addAll(otherRoutes(seen));
         return IntStream.range(0, seen.size())
                 .boxed()
                 .flatMap(at -> Screen.PAIRS.get(at % Screen.PAIRS.size()).stream()
@@ -89,6 +111,35 @@ class SoundPagesIT {
         }
     }
 
+    /** One page of every route that {@link #seen} leaves out, opened by the first role that may. */
+    private List<Seen> otherRoutes(List<Seen> chosen) throws Exception {
+        Set<String> covered = chosen.stream().map(it -> route(it.path)).collect(Collectors.toSet());
+        List<Seen> others = new ArrayList<>();
+        for (String path : new ReadablePaths(mappings, types, jdbc, new ApiClient(port, as), 1, Map.of()).all()) {
+            if (path.startsWith("/api") || path.contains(".") || path.endsWith("/report")) {
+                continue;
+            }
+            for (String person : List.of("director", "auditor", "admin", "chair")) {
+                if (!covered.contains(route(path)) && isPage(person, path)) {
+                    covered.add(route(path));
+                    others.add(new Seen(person, path, 200));
+                }
+            }
+        }
+        return others;
+    }
+
+    private static String route(String path) {
+        return path.replaceFirst("\\?.*", "").replaceAll("[0-9a-f]{8}-[0-9a-f-]{27}|\\d+", "*");
+    }
+
+    /** False for files, redirects, errors and fragments of a page. */
+    private boolean isPage(String person, String path) throws Exception {
+        var response = mvc.perform(get(path).with(as.visitor(person))).andReturn().getResponse();
+        return response.getStatus() == 200 && response.getContentAsString().contains("<main");
+    }
+
+    /** Pages that need a particular record, state, role or query to show their content. */
     private List<Seen> seen() {
         List<Seen> pages = new ArrayList<>();
         String told = id("SELECT initiative::text FROM publication_version WHERE status = 'PUBLISHED' LIMIT 1");

@@ -18,7 +18,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 import tools.jackson.databind.JsonNode;
 
 /** The path of every GET route, filled with ids from the database. */
-final class ReadablePaths {
+public final class ReadablePaths {
 
     /** In the place of a variable that this test knows nothing for: what is not there must not fail either. */
     private static final String UNKNOWN = new UUID(0, 0).toString();
@@ -34,7 +34,7 @@ final class ReadablePaths {
      * @param each how many records of a kind to use
      * @param chosen the ids to use instead, by the first segment of the path
      */
-    ReadablePaths(
+    public ReadablePaths(
             RequestMappingHandlerMapping mappings,
             RecordTypes types,
             JdbcTemplate jdbc,
@@ -50,7 +50,7 @@ final class ReadablePaths {
     }
 
     /** Every GET with every known thing in the place of its variables. */
-    Set<String> all() {
+    public Set<String> all() {
         Set<String> paths = new TreeSet<>();
         mappings.getHandlerMethods().keySet().stream()
                 .filter(it -> it.getMethodsCondition().getMethods().contains(RequestMethod.GET))
