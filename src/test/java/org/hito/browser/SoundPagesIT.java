@@ -135,7 +135,8 @@ class SoundPagesIT {
 
     /** False for files, redirects, errors and fragments of a page. */
     private boolean isPage(String person, String path) throws Exception {
-        var response = mvc.perform(get(path).with(as.visitor(person))).andReturn().getResponse();
+        var response =
+                mvc.perform(get(path).with(as.visitor(person))).andReturn().getResponse();
         return response.getStatus() == 200 && response.getContentAsString().contains("<main");
     }
 

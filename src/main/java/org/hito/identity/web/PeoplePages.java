@@ -95,8 +95,7 @@ class PeoplePages {
         NewPerson entered = new NewPerson(username, displayName, email, roles, firm);
         try {
             var input = new AddPerson.PersonAdded(username, displayName, email, roles, firm);
-            return withLink(
-                    commands.run(AddPerson.class, Target.NONE, input).value());
+            return withLink(commands.run(AddPerson.class, Target.NONE, input).value());
         } catch (FieldsRefused refused) {
             return Refused.page("identity/person-new", refused).addObject("entered", entered);
         }

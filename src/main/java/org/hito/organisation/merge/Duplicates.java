@@ -1,10 +1,10 @@
 package org.hito.organisation.merge;
 
-import org.hito.platform.PastMoment;
 import java.util.List;
 import java.util.UUID;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.ServiceHistory;
+import org.hito.platform.PastMoment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;

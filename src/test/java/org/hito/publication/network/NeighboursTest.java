@@ -162,8 +162,7 @@ class NeighboursTest {
         UUID director = community.person("director", "DIRECTOR");
         assertThatThrownBy(() -> community.as(
                         director,
-                        () -> runner.run(
-                                AddCommunity.class, Target.NONE, new AddCommunity.SentCommunity(address()))))
+                        () -> runner.run(AddCommunity.class, Target.NONE, new AddCommunity.SentCommunity(address()))))
                 .isInstanceOf(NotAllowed.class);
         PublicAddresses addresses = new PublicAddresses(false);
         for (String wrong : List.of(

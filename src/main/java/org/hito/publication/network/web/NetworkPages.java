@@ -78,8 +78,7 @@ class NetworkPages {
             HttpServletResponse response,
             RedirectAttributes flash) {
         try {
-            Neighbour added =
-                    commands.run(AddCommunity.class, Target.NONE, new AddCommunity.SentCommunity(address));
+            Neighbour added = commands.run(AddCommunity.class, Target.NONE, new AddCommunity.SentCommunity(address));
             boolean silent = added.told() == null;
             flash.addFlashAttribute("notice", silent ? "publication.network.silent" : "publication.network.named");
             flash.addFlashAttribute("noticeTone", silent ? "warm" : "good");
