@@ -1,44 +1,49 @@
 package org.hito.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors.csrf;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Map;
 import org.hito.council.round.CouncilScene;
+import org.hito.testing.As;
 import org.hito.testing.HitoTest;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.MockMvc;
 
 /** A new holiday changes the deadlines that are calculated afterwards, and none that people were already given. */
-@HitoTest
+@HitoTest(properties = "hito.test.alone=holiday")
 class StoredDeadlinesTest {
 
     @Autowired
     CouncilScene scene;
 
     @Autowired
-    CommunityProfile community;
+    MockMvc mvc;
+
+    @Autowired
+    As as;
 
     @Autowired
     CommunityCalendar calendar;
 
-    @AfterEach
-    void removeTheHoliday() {
-        community.hold(Map.of());
-    }
-
     @Test
-    void anOpenVoteKeepsItsDeadlineWhenAHolidayIsAddedBeforeIt() {
+    void anOpenVoteKeepsItsDeadlineWhenAHolidayIsAddedBeforeIt() throws Exception {
         CouncilScene.Before open = scene.council(3);
         Instant deadline = scene.last(open).deadline();
         List<Instant> tasksDue = scene.dueOfTasks(open);
         LocalDate holiday = calendar.dayOf(deadline);
 
-        community.hold(Map.of(CommunityProfile.DAYS_OFF, holiday.format(DateTimeFormatter.ofPattern("dd/MM/uuuu"))));
+        mvc.perform(post("/community")
+                        .param(CommunityProfile.DAYS_OFF, holiday.format(DateTimeFormatter.ofPattern("dd/MM/uuuu")))
+                        .with(as.visitor("admin"))
+                        .with(csrf()))
+                .andExpect(status().is3xxRedirection());
 
         assertThat(scene.last(scene.council(3)).deadline()).isAfter(deadline);
         assertThat(scene.last(open).deadline()).isEqualTo(deadline);

@@ -33,7 +33,8 @@ class ProfileKeeper implements SmartInitializingSingleton {
         read();
     }
 
-    private void read() {
+    /** Synchronized, so that a periodic read cannot overwrite a setting that was changed while it ran. */
+    private synchronized void read() {
         profile.hold(table.all());
     }
 
