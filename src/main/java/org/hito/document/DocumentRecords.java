@@ -14,6 +14,7 @@ import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Row;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.Comparison.Share;
+import org.hito.audit.LoggedReads;
 import org.hito.audit.record.FilesOnPages;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
@@ -25,7 +26,7 @@ import org.springframework.stereotype.Component;
 
 /** Declares uploaded files, and compares their content with the hash in the audit log. */
 @Component
-class DocumentRecords implements RecordDeclaration {
+class DocumentRecords implements RecordDeclaration, LoggedReads {
 
     private static final String DOCUMENT = "document";
     private static final String SIZE = "size";
@@ -65,6 +66,11 @@ class DocumentRecords implements RecordDeclaration {
     DocumentRecords(JdbcClient jdbc, FilesOnPages pages) {
         this.jdbc = jdbc;
         this.pages = pages;
+    }
+
+    @Override
+    public List<String> loggedPaths() {
+        return List.of("/documents/**");
     }
 
     @Override

@@ -18,7 +18,7 @@ public class ReadDocument {
 
     private final Documents documents;
     private final InitiativeAccess access;
-    private final ObjectProvider<ReadRule> rules;
+    private final ObjectProvider<DocumentReadRule> rules;
     private final ObjectProvider<ReadGrant> grants;
     private final SealedFiles sealed;
     private final JdbcClient jdbc;
@@ -26,7 +26,7 @@ public class ReadDocument {
     ReadDocument(
             Documents documents,
             InitiativeAccess access,
-            ObjectProvider<ReadRule> rules,
+            ObjectProvider<DocumentReadRule> rules,
             ObjectProvider<ReadGrant> grants,
             SealedFiles sealed,
             JdbcClient jdbc) {

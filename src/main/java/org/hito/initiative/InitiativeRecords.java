@@ -3,6 +3,7 @@ package org.hito.initiative;
 import static org.hito.audit.record.ReadRule.READERS;
 
 import java.util.List;
+import org.hito.audit.LoggedReads;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -10,12 +11,17 @@ import org.springframework.stereotype.Component;
 
 /** Declares initiatives. */
 @Component
-class InitiativeRecords implements RecordDeclaration {
+class InitiativeRecords implements RecordDeclaration, LoggedReads {
 
     private final InitiativeAccess access;
 
     InitiativeRecords(InitiativeAccess access) {
         this.access = access;
+    }
+
+    @Override
+    public List<String> loggedPaths() {
+        return List.of("/initiatives/**");
     }
 
     @Override

@@ -16,6 +16,7 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
+import org.hito.audit.LoggedReads;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
@@ -25,7 +26,7 @@ import org.springframework.stereotype.Component;
 
 /** Declares the conditions of decisions. The latest event of a condition gives its status. */
 @Component
-class ConditionRecords implements RecordDeclaration {
+class ConditionRecords implements RecordDeclaration, LoggedReads {
 
     private static final String CONDITION = "condition";
     private static final String SET = "council.condition-set";
@@ -100,6 +101,11 @@ class ConditionRecords implements RecordDeclaration {
     ConditionRecords(TrailedRows rows, ConditionList conditions) {
         this.rows = rows;
         this.conditions = conditions;
+    }
+
+    @Override
+    public List<String> loggedPaths() {
+        return List.of("/conditions/**");
     }
 
     @Override

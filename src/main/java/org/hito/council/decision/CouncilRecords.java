@@ -21,6 +21,7 @@ import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.HistoryEntry;
+import org.hito.audit.LoggedReads;
 import org.hito.audit.record.EntryLinks;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.ReadRule;
@@ -39,7 +40,7 @@ import org.springframework.stereotype.Component;
 
 /** Declares what bodies are asked and decide: items, voting rounds, ballots and resolutions. */
 @Component
-class CouncilRecords implements RecordDeclaration {
+class CouncilRecords implements RecordDeclaration, LoggedReads {
 
     /** How a ballot was given, by what its entry is. */
     private static final Map<String, Way> WAYS = Map.ofEntries(
@@ -147,6 +148,11 @@ class CouncilRecords implements RecordDeclaration {
         this.rows = rows;
         this.roundList = roundList;
         this.access = access;
+    }
+
+    @Override
+    public List<String> loggedPaths() {
+        return List.of("/rounds/**", "/bodies/**", "/decisions/**");
     }
 
     @Override

@@ -1,14 +1,14 @@
 package org.hito.council.round;
 
+import org.hito.document.DocumentReadRule;
 import org.hito.document.DocumentView;
-import org.hito.document.ReadRule;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.platform.NotAllowed;
 import org.springframework.stereotype.Component;
 
 /** Files of an initiative are papers to its council, and closed to a member who is recused. */
 @Component
-class PapersOfRecused implements ReadRule {
+class PapersOfRecused implements DocumentReadRule {
 
     private final RoundAccess access;
 

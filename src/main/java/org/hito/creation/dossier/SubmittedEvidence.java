@@ -1,15 +1,15 @@
 package org.hito.creation.dossier;
 
 import org.hito.council.condition.ConditionEvidence;
+import org.hito.document.DocumentReadRule;
 import org.hito.document.DocumentView;
-import org.hito.document.ReadRule;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.platform.NotFound;
 import org.springframework.stereotype.Component;
 
 /** Councils read the evidence of what was submitted to them, that of their conditions included; drafts of the team do not exist for them. */
 @Component
-class SubmittedEvidence implements ReadRule {
+class SubmittedEvidence implements DocumentReadRule {
 
     private final FrozenDossiers dossiers;
     private final ConditionEvidence conditions;

@@ -19,6 +19,7 @@ import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.web.Csv;
+import org.hito.platform.web.ExpensiveExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -61,6 +62,7 @@ class HistoryExport {
     }
 
     @GetMapping("/initiatives/{id}/history.csv")
+    @ExpensiveExport
     void csv(@PathVariable String id, AskedHistory asked, HttpServletResponse response) throws IOException {
         InitiativeFrame frame = begin(id, asked, "csv", "text/csv", response);
         PrintWriter out = response.getWriter();
@@ -91,6 +93,7 @@ class HistoryExport {
     }
 
     @GetMapping("/initiatives/{id}/history.json")
+    @ExpensiveExport
     void json(@PathVariable String id, AskedHistory asked, HttpServletResponse response) throws IOException {
         InitiativeFrame frame = begin(id, asked, "json", "application/json", response);
         entries.write(PageOf.all(next -> page(frame, asked, next)), response.getWriter());

@@ -3,6 +3,7 @@ package org.hito.dashboard.web;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.UUID;
+import org.hito.audit.LoggedReads;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.Outcome;
 import org.hito.dashboard.Finder;
@@ -15,7 +16,7 @@ import org.springframework.web.bind.annotation.ResponseBody;
 
 /** Search over everything that the reader sees. */
 @Controller
-class SearchPage {
+class SearchPage implements LoggedReads {
 
     @Schema(name = "FoundInitiative")
     record InitiativeJson(UUID id, String reference, String name) {}
@@ -33,6 +34,11 @@ class SearchPage {
 
     SearchPage(Finder finder) {
         this.finder = finder;
+    }
+
+    @Override
+    public List<String> loggedPaths() {
+        return List.of("/search");
     }
 
     @GetMapping("/search")

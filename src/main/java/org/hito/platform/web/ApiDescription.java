@@ -2,6 +2,7 @@ package org.hito.platform.web;
 
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.OpenAPI;
+import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.info.Info;
 import io.swagger.v3.oas.models.info.License;
 import io.swagger.v3.oas.models.media.ArraySchema;
@@ -100,6 +101,9 @@ class ApiDescription {
             }
             operation.setTags(List.of(ApiConventions.tag(handler.getBeanType())));
             ApiConventions.addErrorResponses(operation, !handler.hasMethodAnnotation(GetMapping.class));
+            if (handler.hasMethodAnnotation(ExpensiveExport.class)) {
+                addRateLimitResponse(operation);
+            }
             return operation;
         };
     }
@@ -125,15 +129,16 @@ class ApiDescription {
                     boolean upload = operation.getRequestBody() != null
                             && operation.getRequestBody().getContent() != null
                             && operation.getRequestBody().getContent().containsKey("multipart/form-data");
-                    if (upload || RateLimits.isExport(method.name(), path)) {
-                        operation
-                                .getResponses()
-                                .addApiResponse(
-                                        "429",
-                                        ApiConventions.error(
-                                                "Rate limit exceeded; Retry-After says when to try again"));
+                    if (upload) {
+                        addRateLimitResponse(operation);
                     }
                 }));
+    }
+
+    private static void addRateLimitResponse(Operation operation) {
+        operation
+                .getResponses()
+                .addApiResponse("429", ApiConventions.error("Rate limit exceeded; Retry-After says when to try again"));
     }
 
     private static String id(HandlerMethod handler) {

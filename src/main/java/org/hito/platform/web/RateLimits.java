@@ -7,16 +7,13 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import org.hito.platform.CurrentActor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.http.HttpMethod;
 import org.springframework.stereotype.Component;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.multipart.MultipartRequest;
 import org.springframework.web.servlet.HandlerInterceptor;
-import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.util.WebUtils;
@@ -25,32 +22,6 @@ import org.springframework.web.util.WebUtils;
 @Component
 @EnableConfigurationProperties(LimitSettings.class)
 class RateLimits implements HandlerInterceptor, WebMvcConfigurer {
-
-    /** The routes of expensive exports, without {@code /api}: a page and its API endpoint share one allowance. */
-    static final Set<String> EXPORTS = Set.of(
-            "GET /actors.csv",
-            "GET /actors.xlsx",
-            "GET /audit/clues.csv",
-            "GET /audit/clues.json",
-            "GET /audit/events.ocel.json",
-            "GET /audit/proof.zip",
-            "GET /audit/sample.zip",
-            "GET /audit/search.csv",
-            "GET /audit/search.json",
-            "GET /audit/times.csv",
-            "GET /cockpit/report",
-            "GET /community/export.zip",
-            "GET /decisions/export",
-            "GET /initiatives/{id}/history.csv",
-            "GET /initiatives/{id}/history.json",
-            "GET /initiatives/{id}/proof.zip",
-            "GET /portfolio/report",
-            "GET /rounds/{id}/proof.zip",
-            "POST /audit/proof",
-            "POST /audit/sample/proof",
-            "POST /community/export",
-            "POST /initiatives/{id}/proof",
-            "POST /rounds/{id}/proof");
 
     private static final int IPV6_GROUPS = 8;
     private static final int IPV6_NETWORK_GROUPS = 4;
@@ -77,25 +48,18 @@ class RateLimits implements HandlerInterceptor, WebMvcConfigurer {
 
     @Override
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
-        if (!(handler instanceof HandlerMethod) || request.getDispatcherType() != DispatcherType.REQUEST) {
+        if (!(handler instanceof HandlerMethod method) || request.getDispatcherType() != DispatcherType.REQUEST) {
             return true;
         }
         UUID person = currentActor.get().person();
-        String route = String.valueOf(request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE));
         if (person == null) {
             publicPages.consume(network(request.getRemoteAddr()));
-        } else if (isExport(request.getMethod(), route)) {
+        } else if (method.hasMethodAnnotation(ExpensiveExport.class)) {
             exports.consume(person.toString());
         } else if (hasFile(request)) {
             uploads.consume(person.toString());
         }
         return true;
-    }
-
-    /** A HEAD request does the same work as a GET request. */
-    static boolean isExport(String method, String route) {
-        String path = route.startsWith("/api/") ? route.substring("/api".length()) : route;
-        return EXPORTS.contains((HttpMethod.HEAD.matches(method) ? "GET" : method) + " " + path);
     }
 
     /** A form with a file field is sent as multipart even when no file was chosen. */

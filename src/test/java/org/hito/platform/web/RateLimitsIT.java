@@ -10,8 +10,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.hito.identity.Role;
 import org.hito.identity.TestPeople;
 import org.hito.platform.MovableClock;
@@ -111,15 +109,11 @@ class RateLimitsIT {
     }
 
     @Test
-    void everyLimitedExportIsARouteAndEveryArchiveIsLimited() {
-        Set<String> routes = mappings.getHandlerMethods().keySet().stream()
-                .flatMap(it -> it.getMethodsCondition().getMethods().stream()
-                        .flatMap(method -> it.getPatternValues().stream()
-                                .map(path -> method + " " + path.replaceFirst("^/api/", "/"))))
-                .collect(Collectors.toSet());
-
-        assertThat(routes).containsAll(RateLimits.EXPORTS);
-        assertThat(routes).filteredOn(it -> it.endsWith(".zip")).isNotEmpty().isSubsetOf(RateLimits.EXPORTS);
+    void everyArchiveIsLimited() {
+        assertThat(mappings.getHandlerMethods().entrySet())
+                .filteredOn(it -> it.getKey().getPatternValues().stream().anyMatch(path -> path.endsWith(".zip")))
+                .isNotEmpty()
+                .allMatch(it -> it.getValue().hasMethodAnnotation(ExpensiveExport.class));
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import org.hito.admin.takeout.TakeEverything;
+import org.hito.platform.web.ExpensiveExport;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -20,6 +21,7 @@ class TakeoutApi {
     }
 
     @GetMapping(path = "/api/community/export.zip", produces = ZIP)
+    @ExpensiveExport
     @Operation(summary = "Everything that the community has, as JSON, CSV and files; for administrators")
     void take(HttpServletResponse response) throws IOException {
         everything.begin();

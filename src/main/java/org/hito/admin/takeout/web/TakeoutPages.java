@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.hito.admin.takeout.TakeEverything;
 import org.hito.command.NotACommand;
+import org.hito.platform.web.ExpensiveExport;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -28,6 +29,7 @@ class TakeoutPages {
     }
 
     @PostMapping("/community/export")
+    @ExpensiveExport
     @NotACommand(value = NotACommand.Reason.READ_ONLY, api = "GET /api/community/export.zip")
     String prepare() {
         everything.prepare();
@@ -35,6 +37,7 @@ class TakeoutPages {
     }
 
     @GetMapping("/community/export.zip")
+    @ExpensiveExport
     void take(HttpServletResponse response) throws IOException {
         Path file = everything.file();
         TakeoutApi.zip(response);

@@ -20,6 +20,7 @@ import org.hito.dashboard.web.HistoryLine;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.web.ExpensiveExport;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.context.MessageSource;
@@ -119,6 +120,7 @@ class CluePages {
     }
 
     @GetMapping("/audit/clues.csv")
+    @ExpensiveExport
     void csv(AskedClue typed, HttpServletResponse response) throws IOException {
         Clues.Asked asked = typed.on(calendar.today());
         clues.takeUp(UNTIL_WHOLE);
@@ -133,6 +135,7 @@ class CluePages {
     }
 
     @GetMapping("/audit/clues.json")
+    @ExpensiveExport
     ResponseEntity<List<ClueJson>> json(AskedClue typed) {
         Clues.Asked asked = typed.on(calendar.today());
         clues.takeUp(UNTIL_WHOLE);

@@ -14,6 +14,7 @@ import org.hito.audit.record.KnownDifferences;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
+import org.hito.platform.web.ExpensiveExport;
 import org.hito.workflow.engine.StepTimes.Taken;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -97,6 +98,7 @@ class TimePages {
     }
 
     @GetMapping({ALL + ".csv", OF_ONE + ".csv"})
+    @ExpensiveExport
     void csv(
             @PathVariable(required = false) @Nullable String id,
             @RequestParam(required = false) @Nullable String model,

@@ -9,6 +9,7 @@ import java.util.UUID;
 import org.hito.assurance.desk.EventLog;
 import org.hito.dashboard.ReadingTrail;
 import org.hito.platform.Ids;
+import org.hito.platform.web.ExpensiveExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -28,6 +29,7 @@ class EventLogApi {
     }
 
     @GetMapping("/api/audit/events.ocel.json")
+    @ExpensiveExport
     @Operation(
             operationId = "auditEventLog",
             summary =

@@ -2,6 +2,7 @@ package org.hito.assurance.desk.web;
 
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import org.hito.platform.web.ExpensiveExport;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 
@@ -16,6 +17,7 @@ class EventLogDownload {
     }
 
     @GetMapping("/audit/events.ocel.json")
+    @ExpensiveExport
     void all(HttpServletResponse response) throws IOException {
         log.events(null, null, null, response);
     }

@@ -21,6 +21,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.web.Csv;
+import org.hito.platform.web.ExpensiveExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -63,6 +64,7 @@ class TrailSearchExport {
     }
 
     @GetMapping("/audit/search.csv")
+    @ExpensiveExport
     void csv(AskedTrail asked, HttpServletResponse response) throws IOException {
         Function<@Nullable String, PageOf<Told>> pages = search.pages(asked.asked(), PageLimit.MAX);
         PageOf<Told> first = pages.apply(null);
@@ -98,6 +100,7 @@ class TrailSearchExport {
     }
 
     @GetMapping("/audit/search.json")
+    @ExpensiveExport
     void json(AskedTrail asked, HttpServletResponse response) throws IOException {
         Stream<Told> found = PageOf.all(search.pages(asked.asked(), PageLimit.MAX));
         entries.write(found, begin(asked, "json", "application/json", response));

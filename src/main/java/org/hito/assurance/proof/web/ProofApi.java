@@ -6,6 +6,7 @@ import java.io.IOException;
 import org.hito.assurance.proof.Proofs;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
+import org.hito.platform.web.ExpensiveExport;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
@@ -26,6 +27,7 @@ class ProofApi {
 
     @TodayOnly
     @GetMapping(path = "/api/rounds/{id}/proof.zip", produces = ZIP)
+    @ExpensiveExport
     @Operation(
             operationId = "proofOfDecision",
             summary =
@@ -36,12 +38,14 @@ class ProofApi {
 
     @TodayOnly
     @GetMapping(path = "/api/initiatives/{id}/proof.zip", produces = ZIP)
+    @ExpensiveExport
     @Operation(operationId = "proofOfInitiative", summary = "The same for an initiative; for its team and auditors")
     void ofInitiative(@PathVariable String id, HttpServletResponse response) throws IOException {
         send.to(response, "/initiatives/" + id, proofs.ofInitiative(Ids.ofInitiative(id)), null);
     }
 
     @GetMapping(path = "/api/audit/proof.zip", produces = ZIP)
+    @ExpensiveExport
     @Operation(operationId = "proofOfEverything", summary = "The same for the whole community; for auditors")
     void ofEverything(HttpServletResponse response) throws IOException {
         send.to(response, "/audit", proofs.ofEverything(), null);

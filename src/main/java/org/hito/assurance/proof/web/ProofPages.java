@@ -8,6 +8,7 @@ import org.hito.assurance.proof.web.OfferProof.Paths;
 import org.hito.command.NotACommand;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
+import org.hito.platform.web.ExpensiveExport;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -35,6 +36,7 @@ class ProofPages {
     }
 
     @PostMapping("/rounds/{id}/proof")
+    @ExpensiveExport
     @NotACommand(value = NotACommand.Reason.READ_ONLY, api = "GET /api/rounds/{id}/proof.zip")
     String makeOfDecision(@PathVariable String id) {
         return offer.make(Paths.below("/rounds/" + id), decision(id));
@@ -42,6 +44,7 @@ class ProofPages {
 
     @TodayOnly
     @GetMapping("/rounds/{id}/proof.zip")
+    @ExpensiveExport
     void takeOfDecision(@PathVariable String id, HttpServletResponse response) throws IOException {
         offer.take(Paths.below("/rounds/" + id), decision(id), response);
     }
@@ -53,6 +56,7 @@ class ProofPages {
     }
 
     @PostMapping("/initiatives/{id}/proof")
+    @ExpensiveExport
     @NotACommand(value = NotACommand.Reason.READ_ONLY, api = "GET /api/initiatives/{id}/proof.zip")
     String makeOfInitiative(@PathVariable String id) {
         return offer.make(Paths.below("/initiatives/" + id), initiative(id));
@@ -60,6 +64,7 @@ class ProofPages {
 
     @TodayOnly
     @GetMapping("/initiatives/{id}/proof.zip")
+    @ExpensiveExport
     void takeOfInitiative(@PathVariable String id, HttpServletResponse response) throws IOException {
         offer.take(Paths.below("/initiatives/" + id), initiative(id), response);
     }
@@ -70,12 +75,14 @@ class ProofPages {
     }
 
     @PostMapping("/audit/proof")
+    @ExpensiveExport
     @NotACommand(value = NotACommand.Reason.READ_ONLY, api = "GET /api/audit/proof.zip")
     String makeOfEverything() {
         return offer.make(EVERYTHING, proofs.ofEverything());
     }
 
     @GetMapping("/audit/proof.zip")
+    @ExpensiveExport
     void takeOfEverything(HttpServletResponse response) throws IOException {
         offer.take(EVERYTHING, proofs.ofEverything(), response);
     }

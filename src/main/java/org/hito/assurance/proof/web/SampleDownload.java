@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import org.hito.assurance.desk.AskedSample;
 import org.hito.assurance.proof.ProofOfSample;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.web.ExpensiveExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -32,6 +33,7 @@ class SampleDownload {
     @GetMapping(
             path = {"/api/audit/sample.zip", "/audit/sample.zip"},
             produces = ZIP)
+    @ExpensiveExport
     @Operation(
             operationId = "auditSampleFiles",
             summary = "The same decisions as one file, each with its votes and papers as its proof has them")

@@ -5,6 +5,7 @@ import org.hito.assurance.desk.DecisionSample;
 import org.hito.assurance.proof.ProofOfSample;
 import org.hito.command.NotACommand;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.web.ExpensiveExport;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -32,6 +33,7 @@ class SampleProofPages {
     }
 
     @PostMapping("/audit/sample/proof")
+    @ExpensiveExport
     @NotACommand(value = NotACommand.Reason.READ_ONLY, api = "GET /api/audit/sample.zip")
     String makeOfSample(@RequestParam String seed, AskedSample named) {
         DecisionSample.Asked asked = named.asked(calendar);

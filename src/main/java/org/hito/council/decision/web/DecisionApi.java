@@ -11,6 +11,7 @@ import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.past.TodayOnly;
+import org.hito.platform.web.ExpensiveExport;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -55,6 +56,7 @@ class DecisionApi {
 
     @TodayOnly
     @GetMapping("/api/decisions/export")
+    @ExpensiveExport
     @Operation(summary = "The decisions of a search as a file: csv with all of them, or pdf with the newest 500")
     void export(
             @RequestParam(defaultValue = "csv") String format,

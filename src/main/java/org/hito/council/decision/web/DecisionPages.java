@@ -17,6 +17,7 @@ import org.hito.initiative.InitiativeChoice;
 import org.hito.initiative.InitiativeChoices;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
+import org.hito.platform.web.ExpensiveExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -88,6 +89,7 @@ class DecisionPages {
 
     @TodayOnly
     @GetMapping("/decisions/export")
+    @ExpensiveExport
     void export(
             @RequestParam(defaultValue = "csv") String format,
             @ModelAttribute AskedDecisions asked,

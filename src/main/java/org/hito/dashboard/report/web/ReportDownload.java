@@ -15,6 +15,7 @@ import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Phase;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.web.ExpensiveExport;
 import org.hito.platform.web.Moments;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
@@ -56,6 +57,7 @@ class ReportDownload {
     }
 
     @GetMapping({"/cockpit/report", "/api/portfolio/report"})
+    @ExpensiveExport
     ResponseEntity<byte[]> report(
             @RequestParam(defaultValue = "pdf") String format,
             @RequestParam(required = false) @Nullable String q,

@@ -14,6 +14,7 @@ import org.hito.organisation.sheet.RegisterExport;
 import org.hito.organisation.sheet.SheetFormat;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
+import org.hito.platform.web.ExpensiveExport;
 import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -37,6 +38,7 @@ class SheetDownloads {
     }
 
     @GetMapping({"/actors.csv", "/api/actors.csv"})
+    @ExpensiveExport
     @Operation(summary = "The register as CSV in UTF-8, in words that an import understands; filtered like the list")
     void csv(@ParameterObject @ModelAttribute AskedActors asked, Locale locale, HttpServletResponse response)
             throws IOException {
@@ -44,6 +46,7 @@ class SheetDownloads {
     }
 
     @GetMapping({"/actors.xlsx", "/api/actors.xlsx"})
+    @ExpensiveExport
     @Operation(summary = "The register as a workbook, in words that an import understands; filtered like the list")
     void xlsx(@ParameterObject @ModelAttribute AskedActors asked, Locale locale, HttpServletResponse response)
             throws IOException {
