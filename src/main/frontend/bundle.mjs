@@ -207,7 +207,7 @@ class Assets {
     const kind = extname(name);
     const hashed = basename(name, kind) + "-" + hash + kind;
     writeFileSync(join(this.out, hashed), bytes);
-    if (kind !== ".woff2") {
+    if (kind !== ".woff2" && kind !== ".png") {
       writeFileSync(join(this.out, hashed + ".gz"), gzipSync(bytes, { level: 9 }));
       writeFileSync(join(this.out, hashed + ".br"), brotliCompressSync(bytes));
     }
