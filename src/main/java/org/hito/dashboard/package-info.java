@@ -18,6 +18,8 @@
             "identity",
             "identity :: *",
             "initiative",
+            "operation",
+            "operation :: *",
             "organisation",
             "organisation :: *",
             "platform",

@@ -16,9 +16,10 @@ import org.hito.council.body.Body;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundList.Open;
 import org.hito.dashboard.Delay;
-import org.hito.dashboard.cockpit.MoneySums.Money;
 import org.hito.dashboard.cockpit.Stations.Station;
 import org.hito.dashboard.cockpit.WhatWaits.Waits;
+import org.hito.dashboard.status.Health;
+import org.hito.dashboard.status.InitiativeHealth;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
@@ -44,7 +45,6 @@ public class Cockpit {
      * @param lateBy working days since the planned day of the running phase; 0 where it is not late, and while it rests
      * @param waiting the longest waiting first
      * @param waits how many things wait, told or not
-     * @param money by currency
      * @param council that decides, or null: it is closed, or no body has it before it
      */
     public record Line(
@@ -53,8 +53,13 @@ public class Cockpit {
             List<Station> stations,
             List<Waiting> waiting,
             int waits,
-            List<Money> money,
-            @Nullable Council council) {}
+            Health health,
+            @Nullable Council council) {
+
+        public List<Health.Money> money() {
+            return health.money();
+        }
+    }
 
     /** @param next its session that is called already, or null */
     public record Council(UUID id, String name, @Nullable Next next) {}
@@ -62,7 +67,7 @@ public class Cockpit {
     private final InitiativeList initiatives;
     private final ReckonStations reckon;
     private final WhatWaits whatWaits;
-    private final MoneySums moneySums;
+    private final InitiativeHealth health;
     private final InboxTasks tasks;
     private final RoundList rounds;
     private final Initiatives register;
@@ -76,7 +81,7 @@ public class Cockpit {
             InitiativeList initiatives,
             ReckonStations reckon,
             WhatWaits whatWaits,
-            MoneySums moneySums,
+            InitiativeHealth health,
             InboxTasks tasks,
             RoundList rounds,
             Initiatives register,
@@ -88,7 +93,7 @@ public class Cockpit {
         this.initiatives = initiatives;
         this.reckon = reckon;
         this.whatWaits = whatWaits;
-        this.moneySums = moneySums;
+        this.health = health;
         this.tasks = tasks;
         this.rounds = rounds;
         this.register = register;
@@ -128,7 +133,7 @@ public class Cockpit {
                         .toList(),
                 atWork,
                 told);
-        Map<UUID, List<Money>> money = moneySums.of(ids);
+        Map<UUID, Health> healthOf = health.of(ids);
         Map<UUID, Council> councils = councils(rows);
         Map<UUID, Next> next = new HashMap<>();
         councils.forEach((id, council) -> {
@@ -138,13 +143,14 @@ public class Cockpit {
         });
         Map<UUID, List<Station>> stations = reckon.of(rows, open, votes, next);
         return rows.stream()
+                .filter(it -> healthOf.containsKey(it.id()))
                 .map(it -> new Line(
                         it,
                         delay.of(it),
                         stations.getOrDefault(it.id(), List.of()),
                         waiting.getOrDefault(it.id(), Waits.NONE).longest(),
                         waiting.getOrDefault(it.id(), Waits.NONE).count(),
-                        money.getOrDefault(it.id(), List.of()),
+                        Objects.requireNonNull(healthOf.get(it.id())),
                         councils.get(it.id())))
                 .toList();
     }

@@ -158,7 +158,7 @@ public class ReportPaper {
                         .map(it -> List.of(
                                 it.currency(),
                                 words.amount(it.needed()),
-                                words.amount(it.promised()),
+                                words.amount(it.pledged()),
                                 words.amount(it.received()),
                                 words.amount(it.spent())))
                         .toList());

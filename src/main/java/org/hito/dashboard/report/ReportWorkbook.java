@@ -99,7 +99,7 @@ public class ReportWorkbook {
                                 it.due() == null ? null : calendar.dayOf(it.due())));
                 line.money()
                         .forEach(it ->
-                                money.row(name, it.currency(), it.needed(), it.promised(), it.received(), it.spent()));
+                                money.row(name, it.currency(), it.needed(), it.pledged(), it.received(), it.spent()));
                 chapter.decisions()
                         .forEach(it -> decisions.row(
                                 name,

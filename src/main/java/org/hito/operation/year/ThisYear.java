@@ -48,7 +48,7 @@ class ThisYear implements YearTold {
             if (year.closing()) {
                 return text.say("operation.closing");
             }
-            List<ReadIndicator> read = indicators.of(initiative);
+            List<ReadIndicator> read = indicators.latest(List.of(initiative)).getOrDefault(initiative, List.of());
             long onCourse = read.stream()
                     .filter(it -> it.reading() == Reading.ON_COURSE)
                     .count();

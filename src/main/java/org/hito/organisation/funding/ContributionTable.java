@@ -71,6 +71,10 @@ class ContributionTable {
         return standing("initiative = ?", initiative);
     }
 
+    List<Contribution> ofAll(Collection<UUID> initiatives) {
+        return standing("initiative = ANY (CAST((SELECT ?) AS uuid[]))", (Object) initiatives.toArray(UUID[]::new));
+    }
+
     List<Contribution> ofProject(UUID project) {
         return ReadOnce.read(new OfProject(project), () -> standing("project = ?", project));
     }

@@ -24,9 +24,7 @@ public record Coverage(
     private static final BigDecimal MOST = BigDecimal.valueOf(Integer.MAX_VALUE);
 
     static Coverage of(ResourcePlan plan, Collection<Contribution> contributions) {
-        Sum sum = Sum.of(contributions.stream()
-                .filter(it -> it.project() == null && it.currency().equals(plan.currency()))
-                .toList());
+        Sum sum = Sum.of(FundingSummary.operating(contributions, plan.currency()));
         return new Coverage(
                 plan.needed(),
                 plan.currency(),

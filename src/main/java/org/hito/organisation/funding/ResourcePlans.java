@@ -1,13 +1,18 @@
 package org.hito.organisation.funding;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.sql.Timestamp;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -30,6 +35,18 @@ public class ResourcePlans {
                 .param(initiative)
                 .query(ResourcePlan.class)
                 .optional();
+    }
+
+    /** By initiative. An initiative without a plan is left out. */
+    Map<UUID, ResourcePlan> ofAll(Collection<UUID> initiatives) {
+        Rows<ResourcePlan> plan = Rows.of(ResourcePlan.class);
+        return jdbc
+                .sql("SELECT initiative, yearly_budget, currency, years FROM resource_plan WHERE initiative = ANY (?)")
+                .param(initiatives.toArray(UUID[]::new))
+                .query((row, n) -> Map.entry(row.getObject("initiative", UUID.class), plan.mapRow(row, n)))
+                .list()
+                .stream()
+                .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /** The same again changes nothing. */

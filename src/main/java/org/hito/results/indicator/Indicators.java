@@ -51,6 +51,11 @@ public class Indicators {
         return table.of(List.of(initiative));
     }
 
+    /** The indicators of several initiatives. The caller checks who may read them. */
+    public List<Indicator> ofAll(Collection<UUID> initiatives) {
+        return table.of(initiatives);
+    }
+
     /** All that are to be measured now, for what happens by itself. */
     public List<Indicator> operating() {
         return table.operating();

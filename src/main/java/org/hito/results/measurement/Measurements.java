@@ -1,6 +1,7 @@
 package org.hito.results.measurement;
 
 import java.sql.Timestamp;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -52,6 +53,18 @@ public class Measurements {
                 .list()
                 .stream()
                 .collect(Collectors.groupingBy(Measurement::indicator));
+    }
+
+    /** The latest measurement of each of these indicators, by indicator. */
+    public Map<UUID, Measurement> latest(Collection<UUID> indicators) {
+        return jdbc
+                .sql("SELECT its.* FROM unnest(CAST(? AS uuid[])) i (id) CROSS JOIN LATERAL (" + COUNTING
+                        + " WHERE m.indicator = i.id ORDER BY m.series DESC, m.on_day DESC LIMIT 1) its")
+                .param(indicators.toArray(UUID[]::new))
+                .query(ROW)
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Measurement::indicator, it -> it));
     }
 
     /** The newest of each indicator, by its id. */

@@ -1,16 +1,22 @@
 package org.hito.results.reading;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.initiative.LastDays;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.ReadOnce;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
@@ -58,6 +64,28 @@ public class ReadIndicators {
         return all.stream()
                 .map(it -> read(it, measured.getOrDefault(it.id(), List.of()), table, ended))
                 .toList();
+    }
+
+    /**
+     * Today's readings for several open initiatives, by initiative. Each reading holds only the latest measurement. The caller
+     * checks who may read them.
+     */
+    public Map<UUID, List<ReadIndicator>> latest(Collection<UUID> initiatives) {
+        return ReadOnce.read(new Latest(Set.copyOf(initiatives)), () -> readLatest(indicators.ofAll(initiatives)));
+    }
+
+    private record Latest(Set<UUID> initiatives) {}
+
+    private Map<UUID, List<ReadIndicator>> readLatest(List<Indicator> all) {
+        if (all.isEmpty()) {
+            return Map.of();
+        }
+        Map<UUID, Measurement> latest =
+                measurements.latest(all.stream().map(Indicator::id).toList());
+        Decisions.Table table = decisions.latest(DECISION);
+        return all.stream()
+                .map(it -> read(it, Stream.ofNullable(latest.get(it.id())).toList(), table, null))
+                .collect(groupingBy(it -> it.indicator().initiative()));
     }
 
     public ReadIndicator read(Indicator indicator) {

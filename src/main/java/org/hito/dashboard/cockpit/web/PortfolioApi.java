@@ -9,6 +9,7 @@ import org.hito.dashboard.PlanMoved;
 import org.hito.dashboard.cockpit.Cockpit;
 import org.hito.dashboard.cockpit.Cockpit.Line;
 import org.hito.dashboard.cockpit.Stations.Station;
+import org.hito.dashboard.status.Health;
 import org.hito.initiative.InitiativeList.Filter;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.MilestonePlan.Move;
@@ -64,7 +65,8 @@ class PortfolioApi {
             int lateBy,
             List<StationJson> milestones,
             List<WaitingJson> waitingFor,
-            @Nullable CouncilJson council) {}
+            @Nullable CouncilJson council,
+            Health health) {}
 
     private final Cockpit cockpit;
     private final PlanMoved moved;
@@ -105,7 +107,8 @@ class PortfolioApi {
                 line.waiting().stream()
                         .map(it -> new WaitingJson(it.what(), it.who(), it.since(), it.due()))
                         .toList(),
-                council(line.council()));
+                council(line.council()),
+                line.health());
     }
 
     private static StationJson station(Station it, Move move) {

@@ -1,0 +1,87 @@
+package org.hito.dashboard.status;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.math.BigDecimal;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+import org.hito.organisation.funding.Coverage;
+import org.hito.organisation.funding.CurrencyTotals;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The status of an initiative. The levels are the same for every reader. The reasons name only records that the reader may see.
+ *
+ * @param overall the worst level of the dimensions
+ * @param dimensions always all five
+ * @param money one entry per currency, starting with the currency of the resource plan
+ */
+@Schema(name = "InitiativeHealth")
+public record Health(UUID initiative, Level overall, List<Rating> dimensions, List<Money> money) {
+
+    /** @param reasons worst first */
+    @Schema(name = "HealthRating")
+    public record Rating(Dimension name, Level level, List<Reason> reasons) {
+
+        /** Whether the level comes from records that the reader may not see. */
+        public boolean restricted() {
+            return level.needsAttention() && reasons.stream().noneMatch(it -> it.level() == level);
+        }
+    }
+
+    /** @param url the page of the record that causes it */
+    @Schema(name = "HealthReason")
+    public record Reason(Level level, String text, String url) {}
+
+    /**
+     * Totals in one currency, in cash and in kind. All except {@code projectFunds} are operating funds.
+     *
+     * @param needed null if there is no resource plan in this currency
+     * @param gap the part of the need that nobody has pledged
+     * @param overdue the outstanding part of the pledges whose due date has passed
+     * @param projectFunds pledged to projects
+     */
+    @Schema(name = "HealthMoney")
+    public record Money(
+            String currency,
+            @Nullable BigDecimal needed,
+            BigDecimal pledged,
+            BigDecimal received,
+            BigDecimal spent,
+            BigDecimal gap,
+            BigDecimal overdue,
+            BigDecimal projectFunds) {
+
+        static Money of(CurrencyTotals totals) {
+            Coverage coverage = totals.coverage();
+            return new Money(
+                    totals.currency(),
+                    coverage == null ? null : coverage.needed(),
+                    totals.operating().promised(),
+                    totals.operating().received(),
+                    totals.operating().spent(),
+                    coverage == null ? BigDecimal.ZERO : coverage.missing(),
+                    totals.overdue(),
+                    totals.projects().promised());
+        }
+    }
+
+    static final Comparator<Reason> WORST_FIRST =
+            Comparator.comparing(Reason::level).reversed();
+
+    /** The reasons of all dimensions, worst first. */
+    public List<Reason> reasons() {
+        return dimensions.stream()
+                .flatMap(it -> it.reasons().stream())
+                .sorted(WORST_FIRST)
+                .toList();
+    }
+
+    public Level level(Dimension dimension) {
+        return dimensions.stream()
+                .filter(it -> it.name() == dimension)
+                .findFirst()
+                .orElseThrow()
+                .level();
+    }
+}

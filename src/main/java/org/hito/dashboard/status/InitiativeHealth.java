@@ -1,0 +1,128 @@
+package org.hito.dashboard.status;
+
+import static java.util.stream.Collectors.toMap;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import org.hito.dashboard.status.Health.Money;
+import org.hito.dashboard.status.Health.Rating;
+import org.hito.dashboard.status.Health.Reason;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeAccess.Sight;
+import org.hito.initiative.Initiatives;
+import org.hito.platform.web.Amounts;
+import org.hito.platform.web.Moments;
+import org.hito.workflow.engine.Decisions;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Computes the status of initiatives for every page, report and API response. */
+@Component
+public class InitiativeHealth {
+
+    private final Initiatives initiatives;
+    private final InitiativeAccess access;
+    private final StatusFactsLoader loader;
+    private final AlertAccess alertAccess;
+    private final Decisions decisions;
+    private final MessageSource messages;
+    private final Moments moments;
+    private final Amounts amounts;
+
+    InitiativeHealth(Initiatives initiatives, InitiativeAccess access, StatusFactsLoader loader, AlertAccess alertAccess, Decisions decisions, MessageSource messages, Moments moments, Amounts amounts) {
+        this.initiatives = initiatives;
+        this.access = access;
+        this.loader = loader;
+        this.alertAccess = alertAccess;
+        this.decisions = decisions;
+        this.messages = messages;
+        this.moments = moments;
+        this.amounts = amounts;
+    }
+
+    /** Responds with 404 unless the current user sees more than the initiative's name. */
+    @Transactional(readOnly = true)
+    public Health of(UUID id) {
+        Initiative initiative = access.visible(id);
+        return Objects.requireNonNull(
+                compute(List.of(initiative), Map.of(id, access.sight(initiative))).get(id));
+    }
+
+    /**
+     * Leaves out the initiatives of which the current user sees only the name, or nothing. The number of SQL statements does
+     * not depend on the number of initiatives.
+     */
+    @Transactional(readOnly = true)
+    public Map<UUID, Health> of(Collection<UUID> ids) {
+        if (ids.isEmpty()) {
+            return Map.of();
+        }
+        List<Initiative> all = initiatives.all(Set.copyOf(ids));
+        Map<UUID, Sight> sights = new HashMap<>(access.sights(all));
+        sights.values().removeAll(Set.of(Sight.NAME, Sight.NONE));
+        return sights.isEmpty()
+                ? Map.of()
+                : compute(all.stream().filter(it -> sights.containsKey(it.id())).toList(), sights);
+    }
+
+    private Map<UUID, Health> compute(List<Initiative> visible, Map<UUID, Sight> sights) {
+        LocalDate today = moments.today();
+        List<StatusFacts> facts = loader.load(visible);
+        Map<UUID, List<Alert>> alerts =
+                facts.stream().collect(toMap(it -> it.initiative().id(), it -> AlertFinder.find(it, today)));
+        Set<Alert> readable = alertAccess.readable(alerts, sights);
+        Thresholds thresholds = new Thresholds(decisions);
+        return facts.stream()
+                .map(it -> health(it, alerts.getOrDefault(it.initiative().id(), List.of()), readable, thresholds))
+                .collect(toMap(Health::initiative, Function.identity()));
+    }
+
+    private Health health(StatusFacts facts, List<Alert> alerts, Set<Alert> readable, Thresholds thresholds) {
+        List<Rating> ratings = new ArrayList<>();
+        for (Dimension dimension : Dimension.values()) {
+            Level worst = facts.applies(dimension) ? Level.ON_TRACK : Level.NOT_APPLICABLE;
+            List<Reason> reasons = new ArrayList<>();
+            for (Alert alert : alerts) {
+                if (alert.signal().dimension() != dimension) {
+                    continue;
+                }
+                Level level = thresholds.rate(alert);
+                worst = worst.worse(level);
+                if (level.needsAttention() && readable.contains(alert)) {
+                    reasons.add(new Reason(level, text(alert), alert.url()));
+                }
+            }
+            reasons.sort(Health.WORST_FIRST);
+            ratings.add(new Rating(dimension, worst, List.copyOf(reasons)));
+        }
+        return new Health(
+                facts.initiative().id(),
+                ratings.stream().map(Rating::level).reduce(Level.NOT_APPLICABLE, Level::worse),
+                List.copyOf(ratings),
+                facts.funding().totals().stream().map(Money::of).toList());
+    }
+
+    private String text(Alert alert) {
+        Object[] arguments = alert.arguments().stream().map(this::format).toArray();
+        return messages.getMessage("health.reason." + alert.signal(), arguments, LocaleContextHolder.getLocale());
+    }
+
+    private Object format(Object argument) {
+        if (argument instanceof LocalDate day) {
+            return moments.day(day);
+        }
+        return argument instanceof BigDecimal amount ? amounts.of(amount) : argument;
+    }
+}

@@ -1,0 +1,33 @@
+package org.hito.dashboard.status;
+
+import java.util.UUID;
+import org.hito.initiative.InitiativeAccess.Sight;
+import org.jspecify.annotations.Nullable;
+
+/** Says which readers of an initiative may also read the record behind an alert. */
+record ReadRule(Kind kind, @Nullable UUID project) {
+
+    enum Kind {
+        INITIATIVE,
+        YEAR,
+        PROJECT,
+        TASK
+    }
+
+    static final ReadRule INITIATIVE = new ReadRule(Kind.INITIATIVE, null);
+    static final ReadRule YEAR = new ReadRule(Kind.YEAR, null);
+    static final ReadRule TASK = new ReadRule(Kind.TASK, null);
+
+    static ReadRule ofProject(UUID project) {
+        return new ReadRule(Kind.PROJECT, project);
+    }
+
+    /** Whether this access to the initiative is enough. If not, it depends on recusals and on the project. */
+    boolean alwaysAllows(Sight sight) {
+        return switch (kind) {
+            case INITIATIVE -> true;
+            case YEAR -> sight != Sight.BODY;
+            case PROJECT, TASK -> !sight.submittedOnly();
+        };
+    }
+}

@@ -1,0 +1,31 @@
+package org.hito.dashboard.status;
+
+/** A kind of problem. Regional decision tables refer to these names, so never rename one. */
+enum Signal {
+    MILESTONE_OVERDUE(Dimension.SCHEDULE),
+    ANNUAL_REPORT_OVERDUE(Dimension.SCHEDULE),
+    QUARTERLY_REPORT_OVERDUE(Dimension.SCHEDULE),
+    ANNUAL_PLAN_OVERDUE(Dimension.SCHEDULE),
+    INITIATIVE_ON_HOLD(Dimension.SCHEDULE),
+    ACTION_OVERDUE(Dimension.PLAN),
+    ACTION_NOT_STARTED(Dimension.PLAN),
+    INDICATOR_OFF_TARGET(Dimension.RESULTS),
+    INDICATOR_BEHIND(Dimension.RESULTS),
+    MEASUREMENT_OVERDUE(Dimension.RESULTS),
+    PLEDGE_OVERDUE(Dimension.FUNDING),
+    FUNDING_GAP(Dimension.FUNDING),
+    GATE_OVERDUE(Dimension.PROJECTS),
+    DELIVERABLE_OVERDUE(Dimension.PROJECTS),
+    FUNDS_FROZEN(Dimension.PROJECTS),
+    PROJECT_TASK_OVERDUE(Dimension.PROJECTS);
+
+    private final Dimension dimension;
+
+    Signal(Dimension dimension) {
+        this.dimension = dimension;
+    }
+
+    Dimension dimension() {
+        return dimension;
+    }
+}

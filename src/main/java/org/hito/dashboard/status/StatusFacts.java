@@ -1,0 +1,47 @@
+package org.hito.dashboard.status;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.hito.initiative.Initiative;
+import org.hito.operation.plan.YearAction;
+import org.hito.operation.year.RunningYear;
+import org.hito.operation.year.YearStatus;
+import org.hito.organisation.funding.FundingSummary;
+import org.hito.project.register.RunningProject;
+import org.hito.results.reading.ReadIndicator;
+import org.hito.results.reading.Reading;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records that determine the status of one initiative, whoever the reader is.
+ *
+ * @param year null before the initiative operates and after it has closed
+ */
+record StatusFacts(
+        Initiative initiative,
+        @Nullable RunningYear year,
+        List<ReadIndicator> indicators,
+        FundingSummary funding,
+        List<RunningProject> projects,
+        List<OverdueTask> tasks) {
+
+    record OverdueTask(UUID initiative, @Nullable UUID project, String element, LocalDate due) {}
+
+    /** The actions of the running year. They count once the council has approved the plan. */
+    List<YearAction> actions() {
+        return year == null || year.year().status() == YearStatus.PLANNING ? List.of() : year.actions();
+    }
+
+    /** Whether there is anything to rate in this dimension. */
+    boolean applies(Dimension dimension) {
+        return initiative.status().open()
+                && switch (dimension) {
+                    case SCHEDULE -> true;
+                    case PLAN -> !actions().isEmpty();
+                    case RESULTS -> indicators.stream().anyMatch(it -> it.reading() != Reading.NO_DATA);
+                    case FUNDING -> !funding.totals().isEmpty();
+                    case PROJECTS -> !projects.isEmpty();
+                };
+    }
+}

@@ -1,0 +1,5 @@
+/** The status of an initiative: five dimensions, each with a level and the reasons for it. */
+@NullMarked
+package org.hito.dashboard.status;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,17 @@
+package org.hito.operation.year;
+
+import java.time.LocalDate;
+import java.util.List;
+import org.hito.operation.plan.YearAction;
+
+/** The year of an initiative that is not closed, with the actions of its plan. */
+public record RunningYear(Year year, List<YearAction> actions) {
+
+    public long done() {
+        return actions.stream().filter(YearAction::done).count();
+    }
+
+    public long overdue(LocalDate today) {
+        return actions.stream().filter(it -> it.late(today)).count();
+    }
+}
