@@ -10,7 +10,9 @@ import org.hito.identity.PersonView;
 import org.hito.platform.PhaseLine;
 import org.hito.platform.web.Moments;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Makes the frame of an initiative's pages for the acting person, and its line of phases. */
 @Component
@@ -22,6 +24,7 @@ public class InitiativeFrames {
     private final LastDays lastDays;
     private final ClosedDossiers closedDossiers;
     private final EndDecided endDecided;
+    private final SingletonSupplier<List<SectionPage>> pages;
 
     InitiativeFrames(
             InitiativeAccess access,
@@ -29,13 +32,14 @@ public class InitiativeFrames {
             Moments moments,
             LastDays lastDays,
             ClosedDossiers closedDossiers,
-            EndDecided endDecided) {
+            EndDecided endDecided, ObjectProvider<SectionPage> pages) {
         this.access = access;
         this.people = people;
         this.moments = moments;
         this.lastDays = lastDays;
         this.closedDossiers = closedDossiers;
         this.endDecided = endDecided;
+        this.pages = SingletonSupplier.of(() -> pages.stream().toList());
     }
 
     /** The frame, if the acting person sees more than the name of the initiative; 404 otherwise. */
@@ -63,7 +67,7 @@ public class InitiativeFrames {
                 lastDays.of(initiative),
                 initiative.status().open() && initiative.hasOperated() && endDecided.of(initiative.id()),
                 sight,
-                InitiativeFrame.tabsOf(initiative.id(), sight, recused, initiative.hasOperated()));
+                new InitiativeMenu(pages.obtain(), new SectionPage.Reader(initiative, sight, recused)));
     }
 
     private static String name(Map<UUID, PersonView> people, UUID person) {

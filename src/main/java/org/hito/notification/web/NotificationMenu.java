@@ -1,10 +1,10 @@
 package org.hito.notification.web;
 
-import java.util.Set;
 import org.hito.identity.DemoProfile;
 import org.hito.identity.Role;
 import org.hito.identity.community.FirstStep;
 import org.hito.platform.MenuEntry;
+import org.hito.platform.MenuSection;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -15,13 +15,13 @@ import org.springframework.core.annotation.Order;
 class NotificationMenu {
 
     @Bean
-    MenuEntry mailQueueEntry() {
-        return new MenuEntry(
-                "notification.queue.menu",
-                "/mail-queue",
-                "send",
-                120,
-                Set.of(Role.ADMINISTRATOR.name(), Role.AUDITOR.name()));
+    MenuEntry mailQueueMenuEntry() {
+        return MenuEntry.of(MenuSection.ADMINISTRATION, 40, "notification.queue.menu", "/mail-queue").onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);
+    }
+
+    @Bean
+    MenuEntry notificationsMenuEntry() {
+        return MenuEntry.of(MenuSection.ACCOUNT, 10, "menu.notifications", "/me/notifications");
     }
 
     /** Without it people have to look by themselves whether something waits for them. */
@@ -55,6 +55,6 @@ class NotificationMenu {
     @Bean
     @Profile(DemoProfile.NAME)
     MenuEntry demoMailsEntry() {
-        return new MenuEntry("notification.mails.menu", "/mails", "mail", 130, Set.of());
+        return MenuEntry.of(MenuSection.ACCOUNT, 20, "notification.mails.menu", "/mails");
     }
 }

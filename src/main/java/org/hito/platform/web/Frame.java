@@ -4,8 +4,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,9 +31,6 @@ public class Frame {
     /** Attribute of a request: the moment that was asked for, of a page that tells of today alone. */
     public static final String NOT_SHOWN = Frame.class.getName() + ".not-shown";
 
-    /** What a bar of 1280 pixels holds beside the search and the tools, in both languages. */
-    private static final int IN_BAR = 5;
-
     private final HttpServletRequest request;
     private final SingletonSupplier<Optional<FramePerson>> people;
     private final SingletonSupplier<Optional<InboxCount>> inbox;
@@ -57,8 +52,7 @@ public class Frame {
         this.request = request;
         this.people = SingletonSupplier.of(() -> people.stream().findFirst());
         this.inbox = SingletonSupplier.of(() -> inbox.stream().findFirst());
-        this.menu =
-                menu.stream().sorted(Comparator.comparingInt(MenuEntry::order)).toList();
+        this.menu = menu.stream().toList();
         this.community = community;
         this.moments = moments;
         this.clock = clock;
@@ -99,23 +93,8 @@ public class Frame {
                 : inbox.obtain().map(InboxCount::ofCurrentPerson).orElse(0);
     }
 
-    public List<MenuEntry> getMenu() {
-        FramePerson.Person person = getPerson();
-        return person == null
-                ? List.of()
-                : menu.stream()
-                        .filter(entry -> entry.roles().isEmpty() && !person.guest()
-                                || !Collections.disjoint(entry.roles(), person.roles()))
-                        .toList();
-    }
-
-    public List<MenuEntry> getBarMenu() {
-        return getMenu().stream().limit(IN_BAR).toList();
-    }
-
-    /** What the bar has no room for, and the card of the person holds. */
-    public List<MenuEntry> getMoreMenu() {
-        return getMenu().stream().skip(IN_BAR).toList();
+    public MainMenu menuFor(FramePerson.@Nullable Person person) {
+        return new MainMenu(menu, person, path());
     }
 
     /** Whether the page now shown lies at or below this path. */

@@ -6,6 +6,7 @@ import org.hito.assurance.proof.Proofs;
 import org.hito.assurance.proof.Proofs.Proof;
 import org.hito.assurance.proof.web.OfferProof.Paths;
 import org.hito.command.NotACommand;
+import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.hito.platform.web.ExpensiveExport;
@@ -23,10 +24,12 @@ class ProofPages {
 
     private final Proofs proofs;
     private final OfferProof offer;
+    private final InitiativeFrames frames;
 
-    ProofPages(Proofs proofs, OfferProof offer) {
+    ProofPages(Proofs proofs, OfferProof offer, InitiativeFrames frames) {
         this.proofs = proofs;
         this.offer = offer;
+        this.frames = frames;
     }
 
     @TodayOnly
@@ -52,7 +55,9 @@ class ProofPages {
     @TodayOnly
     @GetMapping("/initiatives/{id}/proof")
     String ofInitiative(@PathVariable String id, Model model) {
-        return offer.page(Paths.below("/initiatives/" + id), initiative(id), model);
+        String view = offer.page(Paths.below("/initiatives/" + id), initiative(id), model);
+        model.addAttribute("initiative", frames.of(Ids.ofInitiative(id)));
+        return view;
     }
 
     @PostMapping("/initiatives/{id}/proof")

@@ -2,7 +2,6 @@ package org.hito.council.decision.web;
 
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.body.Bodies;
@@ -10,8 +9,8 @@ import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionFilter;
 import org.hito.council.decision.DecisionRegister;
 import org.hito.council.decision.MemberRecords;
-import org.hito.council.item.ItemTitles;
-import org.hito.council.round.RoundList;
+import org.hito.council.round.RoundAccess;
+import org.hito.council.round.web.RoundPageModel;
 import org.hito.council.rule.Outcome;
 import org.hito.initiative.InitiativeChoice;
 import org.hito.initiative.InitiativeChoices;
@@ -34,24 +33,24 @@ class DecisionPages {
 
     private final DecisionRegister register;
     private final DecisionViews views;
-    private final RoundList rounds;
+    private final RoundAccess rounds;
     private final DecisionExport export;
     private final MemberRecords members;
     private final MemberViews memberViews;
     private final Bodies bodies;
     private final InitiativeChoices initiatives;
-    private final ItemTitles titles;
+    private final RoundPageModel roundPage;
 
     DecisionPages(
             DecisionRegister register,
             DecisionViews views,
-            RoundList rounds,
+            RoundAccess rounds,
             DecisionExport export,
             MemberRecords members,
             MemberViews memberViews,
             Bodies bodies,
             InitiativeChoices initiatives,
-            ItemTitles titles) {
+            RoundPageModel roundPage) {
         this.register = register;
         this.views = views;
         this.rounds = rounds;
@@ -60,7 +59,7 @@ class DecisionPages {
         this.memberViews = memberViews;
         this.bodies = bodies;
         this.initiatives = initiatives;
-        this.titles = titles;
+        this.roundPage = roundPage;
     }
 
     @GetMapping("/decisions")
@@ -101,13 +100,9 @@ class DecisionPages {
     @GetMapping("/decisions/{id}")
     String decision(@PathVariable String id, Model model) {
         Decision found = register.visible(of(id));
-        DecisionView decision = views.of(found);
-        model.addAttribute("decision", decision);
-        model.addAttribute(
-                "papers",
-                found.papersClosed() ? List.of() : rounds.get(found.id()).item().papers());
-        model.addAttribute("title", titles.say(decision.title()));
-        return "council/decision";
+        roundPage.fill(rounds.visible(found.id()), model);
+        model.addAttribute("decision", views.of(found));
+        return "council/round";
     }
 
     /** @param whole whether the reader waits for the count, however long it takes */

@@ -5,6 +5,7 @@ import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.None;
 import org.hito.council.advisory.web.OpinionViews;
+import org.hito.council.ahead.SessionSchedule;
 import org.hito.council.body.AddBody;
 import org.hito.council.body.AddSeat;
 import org.hito.council.body.Bodies;
@@ -70,6 +71,7 @@ class BodyPages {
     private final People people;
     private final Commands commands;
     private final CommunityCalendar calendar;
+    private final SessionSchedule schedule;
 
     BodyPages(
             Bodies bodies,
@@ -87,7 +89,7 @@ class BodyPages {
             SessionAccess sessionAccess,
             People people,
             Commands commands,
-            CommunityCalendar calendar) {
+            CommunityCalendar calendar, SessionSchedule schedule) {
         this.bodies = bodies;
         this.views = views;
         this.rounds = rounds;
@@ -104,6 +106,7 @@ class BodyPages {
         this.people = people;
         this.commands = commands;
         this.calendar = calendar;
+        this.schedule = schedule;
     }
 
     /** @param called words by which the initiative of a new body is looked for, where there are many */
@@ -140,6 +143,7 @@ class BodyPages {
                 "sessions",
                 sessions.page(new SessionList.Filter(body, null), null, SESSIONS)
                         .items());
+        model.addAttribute("restrictedSessions", schedule.restricted(body));
         model.addAttribute("convenes", PastMoment.read() == null && sessionAccess.convenes(bodies.get(body)));
         model.addAttribute("rules", views.rules(body));
         model.addAttribute("quorumBys", QuorumBy.values());

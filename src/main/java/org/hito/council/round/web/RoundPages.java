@@ -7,11 +7,8 @@ import org.hito.command.Commands;
 import org.hito.command.NotACommand;
 import org.hito.command.SentForm;
 import org.hito.command.Target;
-import org.hito.council.item.ItemTitles;
-import org.hito.council.round.AtSession;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
-import org.hito.council.round.RoundList;
 import org.hito.form.FieldError;
 import org.hito.form.FormInvalid;
 import org.hito.form.FormView;
@@ -36,40 +33,33 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class RoundPages {
 
     private final RoundAccess access;
-    private final RoundList list;
     private final RoundViews views;
     private final BallotBox ballots;
-    private final AtSession sessions;
     private final PassedSeats passed;
-    private final ItemTitles titles;
     private final MessageSource messages;
     private final Commands commands;
+    private final RoundPageModel pageModel;
 
     RoundPages(
             RoundAccess access,
-            RoundList list,
             RoundViews views,
             BallotBox ballots,
-            AtSession sessions,
             PassedSeats passed,
-            ItemTitles titles,
             MessageSource messages,
-            Commands commands) {
+            Commands commands, RoundPageModel pageModel) {
         this.access = access;
-        this.list = list;
         this.views = views;
         this.ballots = ballots;
-        this.sessions = sessions;
         this.passed = passed;
-        this.titles = titles;
         this.messages = messages;
         this.commands = commands;
+        this.pageModel = pageModel;
     }
 
     @GetMapping
     String round(@PathVariable String id, Model model, Locale locale) {
         Round asked = access.visible(Ids.of(id));
-        RoundView round = show(asked, model);
+        RoundView round = pageModel.fill(asked, model);
         model.addAttribute("passed", passed.of(round));
         if (round.may("ballot")) {
             RoundView.SeatView seat = round.mySeat();
@@ -90,7 +80,7 @@ class RoundPages {
     String count(@PathVariable String id, Model model) {
         Round round = access.visible(Ids.of(id));
         model.addAttribute("round", views.of(round));
-        model.addAttribute("ahead", readsAhead(round));
+        model.addAttribute("ahead", pageModel.readsAhead(round));
         model.addAttribute("live", true);
         return "council/round :: count";
     }
@@ -128,7 +118,7 @@ class RoundPages {
 
     /** The vote ended meanwhile: what was written stays on the page, beside what came of it. */
     private String late(Round round, Model model, TypedForm typed) {
-        show(round, model);
+        pageModel.fill(round, model);
         model.addAttribute("late", typed.data().path("grounds").asString("").strip());
         return "council/round";
     }
@@ -143,35 +133,8 @@ class RoundPages {
         return "form/fields :: fields(form=${form})";
     }
 
-    /** Whether others are told only at the end who voted what. */
-    private boolean readsAhead(Round round) {
-        return !round.ballotsAreShown() && access.audits(round);
-    }
-
-    private RoundView show(Round round, Model model) {
-        RoundView view = views.of(round);
-        model.addAttribute("live", false);
-        model.addAttribute("round", view);
-        model.addAttribute("ahead", readsAhead(round));
-        model.addAttribute("title", titles.say(view.item().title()));
-        model.addAttribute("seesSession", view.session() != null && sessions.isSeen(view.session()));
-        List<RoundView> others = views.of(list.of(round));
-        model.addAttribute(
-                "earlier",
-                others.stream()
-                        .filter(other -> other.openedAt().isBefore(view.openedAt()))
-                        .toList());
-        model.addAttribute(
-                "later",
-                others.stream()
-                        .filter(other -> other.openedAt().isAfter(view.openedAt()))
-                        .reduce((oldest, next) -> oldest)
-                        .orElse(null));
-        return view;
-    }
-
     private String again(Round round, Model model, TypedForm typed, List<FieldError> errors, Locale locale) {
-        show(round, model);
+        pageModel.fill(round, model);
         model.addAttribute("form", typed.again(errors, messages, locale));
         return "council/round";
     }

@@ -11,7 +11,9 @@ import org.hito.document.Documents;
 import org.hito.firms.service.Charge;
 import org.hito.firms.service.ChargeList;
 import org.hito.firms.service.ChargeStatus;
+import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.SettledThings;
 import org.hito.platform.Constants;
 import org.hito.platform.Ids;
@@ -35,18 +37,20 @@ class ChargePages {
     private final InitiativeAccess access;
     private final Documents documents;
     private final SettledThings settled;
+    private final InitiativeFrames frames;
 
     ChargePages(
             ChargeList charges,
             ChargeViews views,
             InitiativeAccess access,
             Documents documents,
-            SettledThings settled) {
+            SettledThings settled, InitiativeFrames frames) {
         this.charges = charges;
         this.views = views;
         this.access = access;
         this.documents = documents;
         this.settled = settled;
+        this.frames = frames;
     }
 
     /** @param status empty for all; whoever asks for none gets what is overdue */
@@ -62,7 +66,9 @@ class ChargePages {
                 .orElse(null);
         ChargeStatus now = status == null ? ChargeStatus.OVERDUE : Constants.ifNamed(ChargeStatus.values(), status);
         ChargeList.Filter filter = new ChargeList.Filter(of, null, now == null ? Set.of() : Set.of(now));
-        model.addAttribute("of", of == null ? null : access.atWork(of));
+        Initiative selected = of == null ? null : access.atWork(of);
+        model.addAttribute("of", selected);
+        model.addAttribute("initiative", selected == null ? null : frames.of(selected));
         PageOf<Charge> page = charges.page(filter, after, PageLimit.DEFAULT);
         settled.readAhead(page.items().stream().map(Charge::initiative).toList());
         model.addAttribute("page", page);

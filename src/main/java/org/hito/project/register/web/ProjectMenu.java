@@ -1,16 +1,29 @@
 package org.hito.project.register.web;
 
-import java.util.Set;
+import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.SectionPage;
+import org.hito.initiative.SectionPage.Reader;
 import org.hito.platform.MenuEntry;
+import org.hito.platform.MenuSection;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Projects in the main menu, for everybody who may see some. */
+/** Navigation links to projects and working groups. */
 @Configuration(proxyBeanMethods = false)
 class ProjectMenu {
 
     @Bean
-    MenuEntry projectsEntry() {
-        return new MenuEntry("project.menu", "/projects", "flag-3", 15, Set.of());
+    MenuEntry projectsMenuEntry() {
+        return MenuEntry.of(MenuSection.PROJECTS, 10, "MenuSection.PROJECTS", "/projects").including("/groups");
+    }
+
+    @Bean
+    SectionPage boardSectionPage() {
+        return SectionPage.of(InitiativeSection.PROJECTS, 10, "menu.initiative.board", "/projects");
+    }
+
+    @Bean
+    SectionPage groupsSectionPage() {
+        return SectionPage.of(InitiativeSection.PROJECTS, 20, "menu.initiative.groups", "/groups").when(Reader::seesWork);
     }
 }

@@ -1,0 +1,51 @@
+package org.hito.assurance;
+
+import org.hito.council.round.RoundAccess;
+import org.hito.identity.Role;
+import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.SectionPage;
+import org.hito.initiative.SectionPage.Reader;
+import org.hito.platform.MenuEntry;
+import org.hito.platform.MenuSection;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Navigation links to the auditor's tools. */
+@Configuration(proxyBeanMethods = false)
+class AssuranceMenu {
+
+    @Bean
+    MenuEntry auditSearchMenuEntry() {
+        return MenuEntry.of(MenuSection.AUDIT, 20, "portfolio.audit.search", "/audit/search").onlyFor(Role.AUDITOR);
+    }
+
+    @Bean
+    MenuEntry sampleMenuEntry() {
+        return MenuEntry.of(MenuSection.AUDIT, 30, "portfolio.audit.sample", "/audit/sample").onlyFor(Role.AUDITOR);
+    }
+
+    @Bean
+    MenuEntry redFlagsMenuEntry() {
+        return MenuEntry.of(MenuSection.AUDIT, 40, "analysis.clues", "/audit/clues").onlyFor(Role.AUDITOR);
+    }
+
+    @Bean
+    MenuEntry timesMenuEntry() {
+        return MenuEntry.of(MenuSection.AUDIT, 50, "analysis.times", "/audit/times").onlyFor(Role.AUDITOR);
+    }
+
+    @Bean
+    MenuEntry versionsMenuEntry() {
+        return MenuEntry.of(MenuSection.AUDIT, 60, "analysis.versions", "/versions").onlyFor(Role.AUDITOR);
+    }
+
+    @Bean
+    MenuEntry findingsMenuEntry() {
+        return MenuEntry.of(MenuSection.AUDIT, 80, "finding.title", "/findings").onlyFor(Role.AUDITOR);
+    }
+
+    @Bean
+    SectionPage proofSectionPage(RoundAccess rounds) {
+        return SectionPage.of(InitiativeSection.HISTORY, 30, "proof.offer.title", "/proof").when(Reader::seesWork).when(reader -> !rounds.areClosed(reader.initiative().id()));
+    }
+}

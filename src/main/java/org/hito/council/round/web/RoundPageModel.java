@@ -1,0 +1,56 @@
+package org.hito.council.round.web;
+
+import java.util.List;
+import org.hito.council.item.ItemTitles;
+import org.hito.council.round.AtSession;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundAccess;
+import org.hito.council.round.RoundList;
+import org.springframework.stereotype.Component;
+import org.springframework.ui.Model;
+
+/** Fills the model of {@code council/round}, which shows both an open vote and the decision that it becomes. */
+@Component
+public class RoundPageModel {
+
+    private final RoundAccess access;
+    private final RoundList list;
+    private final RoundViews views;
+    private final AtSession sessions;
+    private final ItemTitles titles;
+
+    RoundPageModel(RoundAccess access, RoundList list, RoundViews views, AtSession sessions, ItemTitles titles) {
+        this.access = access;
+        this.list = list;
+        this.views = views;
+        this.sessions = sessions;
+        this.titles = titles;
+    }
+
+    /** Whether the reader sees ballots that are hidden from others until the vote closes. */
+    boolean readsAhead(Round round) {
+        return !round.ballotsAreShown() && access.audits(round);
+    }
+
+    public RoundView fill(Round round, Model model) {
+        RoundView view = views.of(round);
+        model.addAttribute("live", false);
+        model.addAttribute("round", view);
+        model.addAttribute("ahead", readsAhead(round));
+        model.addAttribute("title", titles.say(view.item().title()));
+        model.addAttribute("seesSession", view.session() != null && sessions.isSeen(view.session()));
+        List<RoundView> others = views.of(list.of(round));
+        model.addAttribute(
+                "earlier",
+                others.stream()
+                        .filter(other -> other.openedAt().isBefore(view.openedAt()))
+                        .toList());
+        model.addAttribute(
+                "later",
+                others.stream()
+                        .filter(other -> other.openedAt().isAfter(view.openedAt()))
+                        .reduce((oldest, next) -> oldest)
+                        .orElse(null));
+        return view;
+    }
+}

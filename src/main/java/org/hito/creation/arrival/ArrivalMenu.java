@@ -1,0 +1,16 @@
+package org.hito.creation.arrival;
+
+import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.SectionPage;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Navigation links to the record of an imported initiative. */
+@Configuration(proxyBeanMethods = false)
+class ArrivalMenu {
+
+    @Bean
+    SectionPage importSectionPage(ArrivalRegister arrivals) {
+        return SectionPage.of(InitiativeSection.HISTORY, 40, "menu.initiative.import", "/arrival").when(reader -> arrivals.of(reader.initiative().id()).isPresent());
+    }
+}

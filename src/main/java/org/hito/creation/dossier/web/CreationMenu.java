@@ -1,0 +1,34 @@
+package org.hito.creation.dossier.web;
+
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.SectionPage;
+import org.hito.initiative.SectionPage.Reader;
+import org.hito.initiative.TeamRole;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Navigation links to the pages of the creation phases. */
+@Configuration(proxyBeanMethods = false)
+class CreationMenu {
+
+    @Bean
+    SectionPage dossierSectionPage() {
+        return SectionPage.of(InitiativeSection.PLAN, 20, "menu.initiative.dossier", "/dossier").when(Reader::seesDossier);
+    }
+
+    @Bean
+    SectionPage scheduleSectionPage(InitiativeAccess access) {
+        return SectionPage.of(InitiativeSection.PLAN, 40, "menu.initiative.schedule", "/plan").when(reader -> reader.initiative().status().open()).when(reader -> reader.initiative().phase() != null).when(reader -> access.permission(reader.initiative(), TeamRole.DIRECTOR).isGranted());
+    }
+
+    @Bean
+    SectionPage mapSectionPage() {
+        return SectionPage.of(InitiativeSection.FIRMS, 90, "menu.initiative.map", "/map").when(Reader::seesDossier);
+    }
+
+    @Bean
+    SectionPage teamSectionPage() {
+        return SectionPage.of(InitiativeSection.GOVERNANCE, 20, "menu.initiative.team", "/direction");
+    }
+}

@@ -1,0 +1,49 @@
+package org.hito.dashboard.web;
+
+import java.util.List;
+import org.hito.council.ahead.SessionSchedule;
+import org.hito.council.body.Bodies;
+import org.hito.council.decision.DecisionFilter;
+import org.hito.council.decision.DecisionRegister;
+import org.hito.council.minutes.Minutes;
+import org.hito.council.minutes.MinutesList;
+import org.hito.council.round.RoundList;
+import org.hito.council.round.RoundStatus;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** The home page of council matters. Each list applies its own read rule, so every signed-in person may open it. */
+@Controller
+class CouncilsPage {
+
+    private static final int VOTES = 10;
+    private static final int RECENT = 5;
+
+    private final SessionSchedule schedule;
+    private final RoundList rounds;
+    private final MinutesList minutes;
+    private final Bodies bodies;
+    private final DecisionRegister decisions;
+
+    CouncilsPage(SessionSchedule schedule, RoundList rounds, MinutesList minutes, Bodies bodies, DecisionRegister decisions) {
+        this.schedule = schedule;
+        this.rounds = rounds;
+        this.minutes = minutes;
+        this.bodies = bodies;
+        this.decisions = decisions;
+    }
+
+    @GetMapping("/councils")
+    String councils(@RequestParam(required = false) @Nullable String after, Model model) {
+        model.addAttribute("sessions", schedule.upcoming());
+        model.addAttribute("votes", rounds.page(new RoundList.Filter(null, null, RoundStatus.OPEN), after, VOTES));
+        model.addAttribute("decisions", decisions.page(DecisionFilter.ALL, null, RECENT).items());
+        List<Minutes> latest = minutes.page(new MinutesList.Filter(null, null, null), null, RECENT).items();
+        model.addAttribute("minutes", latest);
+        model.addAttribute("councilNames", bodies.names(latest.stream().map(Minutes::body).toList()));
+        return "portfolio/councils";
+    }
+}

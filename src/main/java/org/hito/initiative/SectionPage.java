@@ -1,0 +1,44 @@
+package org.hito.initiative;
+
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * A page in a section of an initiative, declared as a bean by the module that owns it. The condition only hides the link;
+ * the page must still check access itself.
+ *
+ * @param order position within the section; smaller comes first
+ * @param label message key
+ */
+public record SectionPage(InitiativeSection section, int order, String label, Function<Initiative, String> url, Predicate<Reader> condition) {
+
+    /** The current user's relation to an initiative. */
+    public record Reader(Initiative initiative, InitiativeAccess.Sight sight, boolean recused) {
+
+        /** True for the team and for auditors. */
+        public boolean seesWork() {
+            return sight == InitiativeAccess.Sight.TEAM || sight == InitiativeAccess.Sight.AUDIT;
+        }
+
+        public boolean seesDecisions() {
+            return sight != InitiativeAccess.Sight.ADVISER;
+        }
+
+        public boolean seesDossier() {
+            return !recused;
+        }
+    }
+
+    /** @param suffix what follows {@code /initiatives/<id>} in the page's path */
+    public static SectionPage of(InitiativeSection section, int order, String label, String suffix) {
+        return of(section, order, label, initiative -> "/initiatives/" + initiative.id() + suffix);
+    }
+
+    public static SectionPage of(InitiativeSection section, int order, String label, Function<Initiative, String> url) {
+        return new SectionPage(section, order, label, url, reader -> true);
+    }
+
+    public SectionPage when(Predicate<Reader> required) {
+        return new SectionPage(section, order, label, url, condition.and(required));
+    }
+}

@@ -1,0 +1,16 @@
+package org.hito.operation.founding;
+
+import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.SectionPage;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Navigation links to the founding checklist. */
+@Configuration(proxyBeanMethods = false)
+class FoundingMenu {
+
+    @Bean
+    SectionPage foundingSectionPage(Foundings foundings) {
+        return SectionPage.of(InitiativeSection.GOVERNANCE, 60, "founding.title", "/founding").when(reader -> !foundings.of(reader.initiative().id()).isEmpty());
+    }
+}

@@ -1,0 +1,34 @@
+package org.hito.organisation.overview.web;
+
+import org.hito.identity.Role;
+import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.SectionPage;
+import org.hito.platform.MenuEntry;
+import org.hito.platform.MenuSection;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Navigation links to organisations and their contributions. */
+@Configuration(proxyBeanMethods = false)
+class OrganisationMenu {
+
+    @Bean
+    MenuEntry directoryMenuEntry() {
+        return MenuEntry.of(MenuSection.FIRMS, 10, "menu.directory", "/actors").onlyFor(Role.DIRECTOR, Role.PROFESSIONAL, Role.SECRETARY, Role.AUDITOR).including("/contacts", "/needs", "/encounters", "/networks", "/anchors");
+    }
+
+    @Bean
+    SectionPage actorsSectionPage() {
+        return SectionPage.of(InitiativeSection.FIRMS, 10, "menu.initiative.actors", "/actors");
+    }
+
+    @Bean
+    SectionPage enrolmentsSectionPage() {
+        return SectionPage.of(InitiativeSection.FIRMS, 20, "menu.initiative.enrolments", "/enrolments");
+    }
+
+    @Bean
+    SectionPage fundingSectionPage() {
+        return SectionPage.of(InitiativeSection.FUNDING, 10, "menu.initiative.funding", "/funding");
+    }
+}

@@ -1,0 +1,24 @@
+package org.hito.publication;
+
+import org.hito.identity.Role;
+import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.SectionPage;
+import org.hito.platform.MenuEntry;
+import org.hito.platform.MenuSection;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Navigation links to public pages and other communities. */
+@Configuration(proxyBeanMethods = false)
+class PublicationMenu {
+
+    @Bean
+    MenuEntry communitiesMenuEntry() {
+        return MenuEntry.of(MenuSection.INITIATIVES, 30, "publication.network.menu", "/communities").onlyFor(Role.ADMINISTRATOR, Role.AUDITOR, Role.DIRECTOR);
+    }
+
+    @Bean
+    SectionPage publicationSectionPage() {
+        return SectionPage.of(InitiativeSection.GOVERNANCE, 80, "menu.initiative.publication", "/publications");
+    }
+}
