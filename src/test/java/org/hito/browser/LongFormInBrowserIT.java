@@ -69,6 +69,8 @@ class LongFormInBrowserIT {
             String initiative = director.path().substring("/initiatives/".length());
             director.open(task(initiative));
             assertThat(director.page.inputValue("textarea[name=whyHere]")).isNotEmpty();
+            director.page.fill("[name='analyses[0].source']", "Cámara de Comercio");
+            director.page.fill("[name='analyses[0].published']", "2020-03-02");
             Answers.submit(director, SEND);
 
             director.open(task(initiative)).mustBeSound();
@@ -80,11 +82,11 @@ class LongFormInBrowserIT {
             director.page.selectOption("select[name=leadingFirms]", "HIGH");
             Answers.answer(director);
             director.page.fill("input[name=firmCount]", "-3");
-            director.page.fill("input[name=jobCount]", "");
+            director.page.fill("textarea[name=businessCapacityGrounds]", "");
             director.press(NEXT);
             assertThat(director.page.locator("#f-firmCount-error").innerText()).isEqualTo("Escriba 0 o más");
-            assertThat(director.page.locator("#f-jobCount-error").innerText()).isEqualTo("Responda esta pregunta");
-            director.page.fill("input[name=jobCount]", "900");
+            assertThat(director.page.locator("#f-businessCapacityGrounds-error").innerText()).isEqualTo("Responda esta pregunta");
+            director.page.fill("textarea[name=businessCapacityGrounds]", "Hay empresas líderes y proveedores suficientes en la región.");
             director.page.fill("input[name=firmCount]", "muchas");
             director.press(NEXT);
             assertThat(director.page.evaluate("document.activeElement.name")).isEqualTo("firmCount");

@@ -90,6 +90,7 @@ class TaskInBrowserIT {
                     .count();
             String at = "[name='actors[" + row + "].";
             director.page.click("button[value='add:actors']");
+            director.page.click("#f-actors-" + row + " summary");
             director.page.fill("textarea" + at + "whyKey']", "Arrastra a las demás");
             choose(director, at, firm);
 

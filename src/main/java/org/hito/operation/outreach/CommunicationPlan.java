@@ -48,7 +48,7 @@ class CommunicationPlan {
     private static Optional<PlannedCommunication> next(JsonNode row, Map<PublicAudience, LocalDate> last) {
         PublicAudience audience = PublicAudience.valueOf(row.path("audience").asString());
         LocalDate told = last.get(audience);
-        Period every = EVERY.get(row.path("frequency").asString());
+        Period every = EVERY.get(row.path("frequency").asString(""));
         if (told != null && every == null) {
             return Optional.empty();
         }
@@ -58,7 +58,7 @@ class CommunicationPlan {
                         .valueStream()
                         .map(it -> Means.valueOf(it.asString()))
                         .toList(),
-                row.path("message").asString(),
+                row.path("message").asString(""),
                 row.path("owner").asString(),
                 told == null || every == null
                         ? LocalDate.parse(row.path("firstOn").asString())

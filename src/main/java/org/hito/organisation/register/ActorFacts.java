@@ -23,6 +23,11 @@ public record ActorFacts(
         return new ActorFacts(other, kind, chainLink, size, anchor, municipality, contact, whyKey, constituted);
     }
 
+    /** Reads a checkbox. An unticked box means unknown, so that a later form can still supply the answer. */
+    public static @Nullable Boolean ticked(@Nullable Boolean box) {
+        return Boolean.TRUE.equals(box) ? box : null;
+    }
+
     /** An organisation of which only its name, and perhaps its kind, is known. */
     public static ActorFacts named(String name, @Nullable ActorKind kind) {
         return new ActorFacts(name, kind, null, null, null, null, null, null, null);

@@ -263,7 +263,8 @@ public class ActorRegister {
             store.insert(initiative, registered, key, after);
             known.organisations.put(after.id(), registered);
             identified(initiative, registered, after);
-        } else if (changed(initiative, before, after) && organisation == null) {
+        } else if ((changed(initiative, before, after) || facts.constituted() != null) && organisation == null) {
+            // Legal constitution is stored on the organisation only, so it can be new while the actor is unchanged.
             known.organisation(facts.under(after.name()));
         }
         return after;

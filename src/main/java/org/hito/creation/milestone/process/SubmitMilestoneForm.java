@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 public record SubmitMilestoneForm(
         String summary,
         String request,
-        List<Point> keyPoints,
-        List<Risk> risks,
+        @Nullable List<Point> keyPoints,
+        @Nullable List<Risk> risks,
         @Nullable List<String> annexes,
         boolean declaration) {
 
     record Point(String point) {}
 
-    record Risk(String risk, String likelihood, String impact, String response) {}
+    record Risk(String risk, @Nullable String likelihood, @Nullable String impact, @Nullable String response) {}
 }

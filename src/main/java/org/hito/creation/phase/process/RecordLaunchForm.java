@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 public record RecordLaunchForm(
         LocalDate launchedOn,
         String place,
-        BigDecimal invited,
-        BigDecimal attended,
-        List<String> guests,
+        @Nullable BigDecimal invited,
+        @Nullable BigDecimal attended,
+        @Nullable List<String> guests,
         @Nullable String speakers,
-        String message,
+        @Nullable String message,
         @Nullable List<Coverage> coverage,
-        List<String> evidence) {
+        @Nullable List<String> evidence) {
 
-    record Coverage(String outlet, String kind, LocalDate publishedOn, String reference) {}
+    record Coverage(String outlet, @Nullable String kind, @Nullable LocalDate publishedOn, @Nullable String reference) {}
 }

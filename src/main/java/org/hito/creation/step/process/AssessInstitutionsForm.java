@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 public record AssessInstitutionsForm(
         List<Row> institutions,
         @Nullable List<Gap> institutionGaps,
-        String institutionalReadiness,
-        String grounds,
-        List<String> evidence) {
+        @Nullable String institutionalReadiness,
+        @Nullable String grounds,
+        @Nullable List<String> evidence) {
 
     record Row(
-            String name, ActorKind kind, String part, String capacity, String willingness, @Nullable String limits) {}
+            String name, ActorKind kind, @Nullable String part, String capacity, @Nullable String willingness, @Nullable String limits) {}
 
-    record Gap(String gap, String filledBy, LocalDate expectedBy) {}
+    record Gap(String gap, @Nullable String filledBy, @Nullable LocalDate expectedBy) {}
 }

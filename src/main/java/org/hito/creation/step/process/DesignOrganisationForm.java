@@ -9,16 +9,16 @@ public record DesignOrganisationForm(
         String directorName,
         List<String> directorProfile,
         @Nullable List<String> directorSkills,
-        List<String> directorDuties,
+        @Nullable List<String> directorDuties,
         @Nullable String professional,
         @Nullable String secretary,
         @Nullable List<String> professionalDuties,
         @Nullable List<String> secretaryDuties,
         @Nullable List<Group> workingGroups,
-        String hostEntity,
+        @Nullable String hostEntity,
         String premises,
         @Nullable List<String> operatingMeans,
-        String organisationReady,
+        @Nullable String organisationReady,
         @Nullable List<String> organisationChart) {
 
     record Seat(String firm, String holder, String position) {}

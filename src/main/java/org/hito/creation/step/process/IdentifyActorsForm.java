@@ -15,6 +15,7 @@ public record IdentifyActorsForm(List<Row> actors, @Nullable String missingActor
             @Nullable ChainLink chainLink,
             @Nullable FirmSize size,
             @Nullable Boolean anchor,
-            String municipality,
-            String whyKey) {}
+            @Nullable String municipality,
+            @Nullable String whyKey,
+            @Nullable Boolean constituted) {}
 }

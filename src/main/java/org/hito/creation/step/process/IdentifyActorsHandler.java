@@ -36,7 +36,7 @@ class IdentifyActorsHandler implements FormHandler<IdentifyActorsForm> {
                                 row.municipality(),
                                 null,
                                 row.whyKey(),
-                                null))
+                                ActorFacts.ticked(row.constituted())))
                         .toList());
         return Map.of();
     }

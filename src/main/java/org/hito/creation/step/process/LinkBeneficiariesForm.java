@@ -12,22 +12,22 @@ import org.jspecify.annotations.Nullable;
 public record LinkBeneficiariesForm(
         List<Firm> beneficiaries,
         @Nullable List<Joined> actors,
-        BigDecimal firmGoal,
-        BigDecimal actorGoal,
-        String approach,
+        @Nullable BigDecimal firmGoal,
+        @Nullable BigDecimal actorGoal,
+        @Nullable String approach,
         @Nullable List<String> evidence) {
 
     record Firm(
             String name,
-            String municipality,
-            ChainLink chainLink,
-            FirmSize size,
-            String mode,
-            String need,
+            @Nullable String municipality,
+            @Nullable ChainLink chainLink,
+            @Nullable FirmSize size,
+            @Nullable String mode,
+            @Nullable String need,
             @Nullable Boolean constituted,
             @Nullable Boolean otherInitiative,
             @Nullable String primaryIdentity) {}
 
     record Joined(
-            String name, ActorKind kind, LocalDate joinedOn, @Nullable String municipality, String contribution) {}
+            String name, ActorKind kind, @Nullable LocalDate joinedOn, @Nullable String municipality, @Nullable String contribution) {}
 }

@@ -38,7 +38,7 @@ class LinkBeneficiariesHandler implements FormHandler<LinkBeneficiariesForm> {
                         row.municipality(),
                         null,
                         null,
-                        row.constituted()));
+                        ActorFacts.ticked(row.constituted())));
         Stream<ActorFacts> others = form.actors() == null
                 ? Stream.empty()
                 : form.actors().stream()

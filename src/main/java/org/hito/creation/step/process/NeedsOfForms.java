@@ -3,6 +3,7 @@ package org.hito.creation.step.process;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.initiative.NeedsReported;
 import org.hito.initiative.NeedsReported.Need;
 import org.springframework.context.ApplicationEventPublisher;
@@ -32,7 +33,7 @@ class NeedsOfForms {
                 initiative,
                 NeedsReported.BENEFICIARIES_FORM,
                 form.beneficiaries().stream()
-                        .map(it -> new Need(it.need(), it.name(), null))
+                        .flatMap(it -> Stream.ofNullable(it.need()).map(need -> new Need(need, it.name(), null)))
                         .toList()));
     }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What actors have committed to. */
 public record RecordCommitmentsForm(
-        List<Row> commitments, @Nullable List<Bottleneck> bottlenecks, String firmCommitment, List<String> evidence) {
+        List<Row> commitments, @Nullable List<Bottleneck> bottlenecks, @Nullable String firmCommitment, @Nullable List<String> evidence) {
 
     record Row(
             String actor,
@@ -21,5 +21,5 @@ public record RecordCommitmentsForm(
             LocalDate until,
             @Nullable List<String> evidence) {}
 
-    record Bottleneck(String bottleneck, String reportedBy, String area) {}
+    record Bottleneck(String bottleneck, String reportedBy, @Nullable String area) {}
 }

@@ -13,10 +13,10 @@ public record SecureResourcesForm(
         @Nullable List<InKind> inKind,
         BigDecimal yearlyBudget,
         BigDecimal yearsCovered,
-        String resourcesSufficient,
-        String membershipFees,
-        String continuityPlan,
-        List<String> evidence) {
+        @Nullable String resourcesSufficient,
+        @Nullable String membershipFees,
+        @Nullable String continuityPlan,
+        @Nullable List<String> evidence) {
 
     record Cash(
             String contributor,
@@ -24,7 +24,7 @@ public record SecureResourcesForm(
             BigDecimal amount,
             String currency,
             ContributionStatus status,
-            LocalDate from,
+            @Nullable LocalDate from,
             LocalDate until,
             String purpose) {}
 

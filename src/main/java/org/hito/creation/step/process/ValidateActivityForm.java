@@ -11,7 +11,7 @@ public record ValidateActivityForm(
         Answer activityValidated,
         @Nullable String whatToChange,
         String grounds,
-        List<String> evidence) {
+        @Nullable List<String> evidence) {
 
     enum Answer {
         YES,
@@ -20,12 +20,12 @@ public record ValidateActivityForm(
 
     record Expert(
             String name,
-            String organisation,
-            String speciality,
-            LocalDate consultedOn,
+            @Nullable String organisation,
+            @Nullable String speciality,
+            @Nullable LocalDate consultedOn,
             String opinion,
-            String remarks) {}
+            @Nullable String remarks) {}
 
     record BusinessPerson(
-            String name, String firm, String position, LocalDate consultedOn, String opinion, String remarks) {}
+            String name, @Nullable String firm, @Nullable String position, @Nullable LocalDate consultedOn, String opinion, @Nullable String remarks) {}
 }
