@@ -10,6 +10,7 @@ import "./names.js";
 import "./passkey.js";
 import "./pictures.js";
 import "./refresh.js";
+import "./search.js";
 import "./steps.js";
 import { csrf } from "./csrf.js";
 

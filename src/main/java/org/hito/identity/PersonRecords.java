@@ -21,6 +21,7 @@ import org.hito.audit.record.EarlierFacts;
 import org.hito.audit.record.PagePath;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.hito.audit.record.Summary;
 import org.hito.audit.record.TrailedRows;
 import org.hito.platform.PastMoment;
@@ -91,6 +92,11 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
     public List<RecordType<?>> recordTypes() {
         return List.of(
                 RecordType.of("person", "person")
+                        .searchable(Searchable.of("person", "person it", "it.display_name", "/people/{it.id}")
+                                .matching("it.display_name || ' ' || it.username")
+                                .withoutInitiative()
+                                .noting("it.username")
+                                .visibleIf(scope -> String.valueOf(people.current().has(Role.ADMINISTRATOR))))
                         .parts("person_role", "person_access")
                         .events(
                                 "identity.firm-account-changed",

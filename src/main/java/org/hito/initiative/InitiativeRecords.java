@@ -28,6 +28,7 @@ class InitiativeRecords implements RecordDeclaration, LoggedReads {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("initiative", "initiative")
                 .readableBy(READERS)
+                .notSearchable("Finder adds initiatives to the results from InitiativeList")
                 .events("initiative.described", "initiative.registered", "initiative.registration-corrected")
                 .ownedBy("id")
                 .page("/initiatives/{id}")

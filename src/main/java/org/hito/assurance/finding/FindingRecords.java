@@ -15,6 +15,7 @@ import org.hito.audit.Comparison.Rows;
 import org.hito.audit.ErasedWords;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.hito.audit.record.Summary;
 import org.hito.audit.record.TrailedRows;
 import org.hito.identity.People;
@@ -42,6 +43,9 @@ class FindingRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("finding", "finding")
+                .searchable(Searchable.of("finding", "finding it", "it.title", "/findings/{it.id}")
+                        .withoutInitiative()
+                        .visibleIf(scope -> FindingTable.OWN))
                 .parts("finding_step", "finding_handover")
                 .events(
                         "finding.answered",

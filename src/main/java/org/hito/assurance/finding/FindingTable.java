@@ -32,6 +32,13 @@ class FindingTable {
               LEFT JOIN LATERAL (SELECT owner, due FROM finding_handover WHERE finding = f.id ORDER BY ordinal DESC LIMIT 1) h ON true
             """;
 
+    /** The condition that {@code :person} has to answer the finding {@code it}, or answered it. */
+    static final String OWN =
+            """
+            coalesce((SELECT owner FROM finding_handover WHERE finding = it.id ORDER BY ordinal DESC LIMIT 1), it.owner) = :person
+            OR EXISTS (SELECT 1 FROM finding_step s WHERE s.finding = it.id AND s.act = 'ANSWERED' AND s.person = :person)
+            """;
+
     private final JdbcClient jdbc;
 
     FindingTable(JdbcClient jdbc) {

@@ -44,6 +44,8 @@ public interface Aspect {
 
     record InitiativeSection(String path) implements Aspect {}
 
+    record NotSearchable(String reason) implements Aspect {}
+
     record HistoryPage(String path) implements Aspect {}
 
     record AuditSearchKind(String kind) implements Aspect {}

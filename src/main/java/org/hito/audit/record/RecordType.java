@@ -213,6 +213,18 @@ public final class RecordType<T> {
         return with(files);
     }
 
+    // Search
+
+    /** Lets the search find the record, or a part of it. A type with a page needs this or {@link #notSearchable}. */
+    public RecordType<T> searchable(Searchable search) {
+        return with(search);
+    }
+
+    /** States why a type with a page declares no search. */
+    public RecordType<T> notSearchable(String reason) {
+        return with(new Aspect.NotSearchable(reason));
+    }
+
     // Audit events
 
     /** Audit events that follow the record's read rule. Their sentences are {@code trail.<event>}. */

@@ -16,8 +16,11 @@ import org.hito.audit.LoggedReads;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.SearchScope;
+import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
 import org.hito.council.item.OwnPapers;
+import org.hito.council.item.ReaderScope;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -53,6 +56,8 @@ class OpinionRecords implements RecordDeclaration, LoggedReads {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("opinion-request", "council_opinion_request")
+                .searchable(Searchable.of("opinion", "council_opinion_request it", "it.title", "/opinions/{it.id}")
+                        .visibleIf(OpinionRecords::visible))
                 .parts("council_opinion")
                 .readableBy(READERS)
                 .events(
@@ -185,5 +190,20 @@ class OpinionRecords implements RecordDeclaration, LoggedReads {
         }
         request.put(EVIDENCE, said);
         request.put(PAPERS, OwnPapers.kept(request.get(PAPERS)));
+    }
+
+    /** The rule of {@link Consultations#visible} as SQL. */
+    private static String visible(SearchScope scope) {
+        return """
+                %s OR EXISTS (SELECT 1 FROM council_opinion a WHERE a.request = it.id AND a.person = :person)
+                OR cardinality(:bodies) > 0 AND (
+                  SELECT CASE WHEN n.body = ANY (:bodies) THEN it.closed_at IS NOT NULL AND NOT %s
+                    AND (SELECT %s FROM council_item i WHERE i.initiative = n.id AND i.submitted_at >= it.asked_at
+                         ORDER BY i.submitted_at, i.id LIMIT 1) IS NOT TRUE
+                    AND (it.project IS NULL OR EXISTS (SELECT 1 FROM council_round r JOIN council_item i ON i.id = r.item
+                                                       WHERE i.project = it.project AND i.body = ANY (:bodies)))
+                  ELSE n.advisory_body = ANY (:bodies) END FROM initiative n WHERE n.id = it.initiative)
+                """
+                .formatted(scope.worksIn("it.initiative"), ReaderScope.recusedFromLatest("n.id"), ReaderScope.RECUSED);
     }
 }

@@ -17,6 +17,7 @@ import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PagePath;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.hito.audit.record.Summary;
 import org.hito.audit.record.TrailedRows;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -49,6 +50,9 @@ class SeatRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("body", "council_body")
+                .searchable(Searchable.of("body", "council_body it", "it.name", "/bodies/{it.id}")
+                        .withoutInitiative()
+                        .visibleIf(scope -> "true"))
                 .parts("council_chair", "council_rule", "council_seat", "council_substitute", "council_tenure")
                 .readableBy(READERS)
                 .events(

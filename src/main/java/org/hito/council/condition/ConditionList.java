@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.audit.record.SearchScope;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.council.item.ReaderScope;
@@ -158,5 +159,12 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
     /** Condition of a task, for whoever has the task. */
     public FollowedCondition ofTask(UUID id) {
         return existing(id);
+    }
+
+    /** The SQL condition that the user sees the condition {@code it} and is not recused from its item. */
+    String searchCondition(SearchScope search) {
+        search.bind(scope::bind);
+        return "(:related OR it.owner = :person) AND (SELECT %s AND NOT %s FROM council_item i WHERE i.id = it.item)"
+                .formatted(ReaderScope.over("it.round", "OR it.owner = :person"), ReaderScope.RECUSED);
     }
 }

@@ -21,6 +21,7 @@ import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
 import org.springframework.stereotype.Component;
 
@@ -111,6 +112,10 @@ class ConditionRecords implements RecordDeclaration, LoggedReads {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("condition", "council_condition")
+                .searchable(Searchable.of("condition", "council_condition it", "it.text", "/conditions/{it.id}")
+                        .inInitiative("(SELECT initiative FROM council_item WHERE id = it.item)")
+                        .dated("it.due")
+                        .visibleIf(conditions::searchCondition))
                 .parts("council_condition_motion")
                 .readableBy(UNLESS_RECUSED)
                 .events(

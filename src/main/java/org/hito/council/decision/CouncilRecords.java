@@ -189,6 +189,7 @@ class CouncilRecords implements RecordDeclaration, LoggedReads {
                                 "council.vote-phoned")
                         .retainedAs(DECISIONS),
                 RecordType.of("round", "council_round")
+                        .notSearchable("Finder adds decisions to the results from RoundList.find")
                         .parts("council_vote_asked")
                         .readableBy(READERS)
                         .events(

@@ -93,6 +93,15 @@ public class ReaderScope {
                 .formatted(or, Team.TODAY, KEPT, ROLL, round);
     }
 
+    /** The condition that {@code :person} is recused from the latest item of an initiative, which closes all its documents. */
+    public static String recusedFromLatest(String initiative) {
+        return """
+                (cardinality(:bodies) > 0 AND (SELECT %s FROM council_item i WHERE i.initiative = %s
+                                               ORDER BY i.submitted_at DESC, i.id DESC LIMIT 1) IS TRUE)
+                """
+                .formatted(RECUSED, initiative);
+    }
+
     public StatementSpec bind(StatementSpec statement) {
         PersonView person = people.current();
         UUID[] bodies = access.bodiesOf(person.id()).toArray(UUID[]::new);

@@ -19,6 +19,7 @@ import org.hito.audit.Comparison.Rows;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionStatus;
@@ -59,6 +60,12 @@ class CouncilSessionRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("session", "council_session")
+                .searchable(Searchable.of("session", "council_session it JOIN council_body b ON b.id = it.body", "b.name", "/sessions/{it.id}")
+                        .matching("b.name", "it.place")
+                        .withoutInitiative()
+                        .noting("it.place")
+                        .newestFirst("it.planned")
+                        .visibleIf(access::searchCondition))
                 .parts(
                         "council_session_apology",
                         "council_session_guest",

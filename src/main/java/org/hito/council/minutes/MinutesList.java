@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.audit.record.SearchScope;
 import org.hito.council.session.MinutesOfSession;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -96,5 +97,13 @@ public class MinutesList implements MinutesOfSession {
     /** The minutes, if the acting person sees them. */
     public Minutes visible(UUID id) {
         return minutesAccess.visible(id);
+    }
+
+    /** The SQL condition that the user sees the minutes {@code it}. */
+    String searchCondition(SearchScope scope) {
+        UUID[] bodies = minutesAccess.bodies(people.current()).toArray(UUID[]::new);
+        scope.bind(it -> it.param("minutesBodies", bodies));
+        return "it.body = ANY (:minutesBodies) OR :person IN (it.chair, it.secretary) OR (SELECT %s FROM (SELECT it.session) m)"
+                .formatted(MinutesTable.OF_TENURE);
     }
 }

@@ -16,6 +16,7 @@ import org.hito.audit.Comparison.Rows;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
 import org.hito.platform.CanonicalJson;
 import org.hito.platform.Sha256;
@@ -48,6 +49,11 @@ class MinutesRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("minutes", "council_minutes")
+                .searchable(Searchable.of("minutes", "council_minutes it JOIN council_body b ON b.id = it.body", "b.name", "/minutes/{it.id}")
+                        .withoutInitiative()
+                        .noting("'#' || it.number")
+                        .newestFirst("it.about")
+                        .visibleIf(minutesList::searchCondition))
                 .parts(
                         "council_minutes_file",
                         "council_minutes_point",

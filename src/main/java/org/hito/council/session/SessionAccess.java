@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.audit.record.SearchScope;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.body.BodyKind;
@@ -165,5 +166,16 @@ public class SessionAccess {
                 || session.seatFor(id).isPresent()
                 || access.bodiesOf(id).contains(session.body())
                 || isSecretaryOf(person, session.body());
+    }
+
+    /** The SQL condition that the user sees the session {@code it}. */
+    public String searchCondition(SearchScope scope) {
+        PersonView person = people.current();
+        Set<UUID> kept = person.has(Role.SECRETARY) ? keptBy(person.id()) : Set.of();
+        scope.bind(it -> it.param("keptBodies", kept.toArray(UUID[]::new)));
+        return """
+                it.secretary = :person OR it.body = ANY (:bodies) OR it.body = ANY (:keptBodies)
+                OR it.id = ANY (ARRAY(SELECT session FROM council_session_seat WHERE holder = :person OR substitute = :person))
+                """;
     }
 }

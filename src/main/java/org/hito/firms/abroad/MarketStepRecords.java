@@ -5,6 +5,7 @@ import java.util.Locale;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.springframework.stereotype.Component;
 
 /** Declares the steps of firms in markets abroad. */
@@ -16,6 +17,10 @@ class MarketStepRecords implements RecordDeclaration {
     static final RecordType<MarketStep> TYPE = RecordType.simple(
                     "market-step", "business_market_step", MarketStep::initiative)
             .readableBy(ReadRule.TEAM)
+            .searchable(Searchable.of("market-step", "business_market_step it JOIN organisation o ON o.id = it.organisation", "o.name", "/initiatives/{it.initiative}/markets")
+                    .matching(Searchable.ORGANISATION)
+                    .noting("it.market")
+                    .dated("it.reached_on"))
             .listedOn("/initiatives/{id}/markets")
             .events(RECORDED)
             .audited("stage", "stage", MarketStep::stage)

@@ -5,6 +5,7 @@ import static org.hito.audit.record.ReadRule.TEAM;
 import java.util.List;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.springframework.stereotype.Component;
 
 /** Declares anchor firms and the firms that they pull along. */
@@ -20,6 +21,8 @@ class AnchorRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("anchor", "business_anchor")
+                .searchable(Searchable.of("anchor", "business_anchor it JOIN organisation o ON o.id = it.organisation AND it.version = 1", "o.name", "/anchors/{it.id}")
+                        .matching(Searchable.ORGANISATION))
                 .parts("business_pull")
                 .readableBy(TEAM)
                 .events("business.anchor-changed", "business.anchor-ended", "business.anchor-named")

@@ -20,6 +20,7 @@ import org.hito.audit.record.EntryLinks.Link;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.hito.audit.record.Survivors;
 import org.hito.audit.record.TrailedRows;
 import org.hito.platform.Cursor;
@@ -52,6 +53,7 @@ class CommitmentRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("commitment", "actor_commitment")
+                .searchable(Searchable.of("commitment", "(SELECT * FROM actor_commitment WHERE NOT dropped) it", "it.description", "/initiatives/{it.initiative}/commitments"))
                 .parts("business_commitment_result")
                 .readableBy(READERS)
                 .events(

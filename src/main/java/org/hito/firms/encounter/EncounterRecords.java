@@ -14,6 +14,7 @@ import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -52,6 +53,10 @@ class EncounterRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("encounter", "encounter")
+                .searchable(Searchable.of("event", "encounter it", "it.name", "/encounters/{it.id}")
+                        .matching("it.name || ' ' || it.place")
+                        .noting("it.place")
+                        .dated("it.first_day"))
                 .parts("encounter_guest", "encounter_meeting")
                 .readableBy(TEAM)
                 .events(

@@ -14,6 +14,7 @@ import org.hito.audit.ErasedWords;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.hito.audit.record.Survivors;
 import org.hito.audit.record.TrailedRows;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -45,6 +46,8 @@ class NeedRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("need", "business_need")
+                .searchable(Searchable.of("need", "business_need it", "it.what", "/needs/{it.id}")
+                        .noting("(SELECT name FROM organisation WHERE id = it.organisation)"))
                 .parts("business_answer", "business_outcome")
                 .readableBy(TEAM)
                 .events(

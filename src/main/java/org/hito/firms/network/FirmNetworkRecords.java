@@ -6,6 +6,7 @@ import java.util.List;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.springframework.stereotype.Component;
 
 /** Declares networks of firms with their members, rules and events. */
@@ -26,6 +27,7 @@ class FirmNetworkRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("network", "business_network")
+                .searchable(Searchable.of("network", "business_network it", "it.name", "/networks/{it.id}"))
                 .parts(
                         "business_network_member",
                         "business_network_rules",

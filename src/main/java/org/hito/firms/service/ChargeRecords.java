@@ -25,6 +25,7 @@ import org.hito.audit.record.PagePath;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.hito.audit.record.Summary;
 import org.hito.audit.record.Survivors;
 import org.hito.audit.record.TrailedRows;
@@ -71,6 +72,7 @@ class ChargeRecords implements RecordDeclaration {
         return List.of(
                 RecordType.of("service", "cluster_service")
                         .readableBy(READERS)
+                        .searchable(Searchable.of("service", "cluster_service it", "it.name", "/services/{it.id}"))
                         .events("actor.service-registered", "actor.service-retired")
                         .retainedAs(MONEY, "actor.service-registered", "actor.service-retired")
                         .ownedBy("initiative")
@@ -80,6 +82,7 @@ class ChargeRecords implements RecordDeclaration {
                         .linkedBy(EntryLinks.idOrSubject("service", "actor.service-"), 90, services::get),
                 RecordType.of("service-override", "service_override")
                         .readableBy(READERS)
+                        .notSearchable("It has no name; the search finds its service and its decision")
                         .events(
                                 "actor.service-override-asked",
                                 "actor.service-override-granted",
@@ -89,6 +92,11 @@ class ChargeRecords implements RecordDeclaration {
                         .page("/service-overrides/{id}")
                         .titledByNameOf("organisation", "organisation"),
                 RecordType.of("charge", "service_delivery")
+                        .searchable(Searchable.of("charge", "service_delivery it JOIN organisation o ON o.id = it.organisation JOIN cluster_service s ON s.id = it.service AND it.price_amount IS NOT NULL", "o.name", "/charges/{it.id}")
+                                .matching(Searchable.ORGANISATION)
+                                .inInitiative("s.initiative")
+                                .noting("s.name")
+                                .dated("it.day"))
                         .parts("service_charge_change", "service_payment")
                         .readableBy(TEAM)
                         .events(

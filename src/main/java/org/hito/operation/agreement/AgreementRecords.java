@@ -16,6 +16,7 @@ class AgreementRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("agreement", "operation_agreement")
+                .notSearchable("An initiative has one agreement, which has no name")
                 .parts("operation_signature")
                 .readableBy(READERS)
                 .events("operation.agreement-signed", "operation.agreement-written")

@@ -11,6 +11,7 @@ import org.hito.audit.Comparison.Reading;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
 import org.springframework.stereotype.Component;
 
@@ -30,6 +31,8 @@ class CommunicationRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("communication", "operation_communication")
                 .readableBy(READERS)
+                .searchable(Searchable.of("communication", "operation_communication it", "it.told", "/initiatives/{it.initiative}/communications")
+                        .dated("it.on_day"))
                 .events("operation.communicated")
                 .listedOn("/initiatives/{id}/communications")
                 .files(PageFiles.of(

@@ -7,6 +7,7 @@ import java.util.List;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.springframework.stereotype.Component;
 
 /** Declares what an initiative advocates before public bodies. Each change adds a version. */
@@ -21,6 +22,10 @@ class RepresentationRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("representation", "operation_representation")
                 .readableBy(READERS)
+                .searchable(Searchable.of("representation", "(SELECT * FROM operation_representation r WHERE version ="
+                        + " (SELECT max(version) FROM operation_representation WHERE id = r.id)) it", "it.topic", "/representations/{it.id}")
+                        .matching("it.topic || ' ' || it.forum")
+                        .noting("it.forum"))
                 .events("operation.representation-changed", "operation.representation-recorded")
                 .retainedAs(DECISIONS)
                 .ownedBy("initiative")

@@ -14,7 +14,9 @@ import org.hito.audit.HistoryEntry;
 import org.hito.audit.record.EntryLinks.Link;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
+import org.hito.council.item.ReaderScope;
 import org.springframework.stereotype.Component;
 
 /** Declares operating years and their actions. */
@@ -39,6 +41,11 @@ class YearRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("operation-year", "operation_year")
+                .searchable(Searchable.of("action", "operation_action it JOIN operation_year y ON y.id = it.year", "it.name", "/initiatives/{y.initiative}/years/{y.year}#actions-title")
+                        .inInitiative("y.initiative")
+                        .noting("it.owner")
+                        .dated("it.ends_on")
+                        .visibleIf(scope -> "%s AND (%s OR NOT %s)".formatted(scope.sees("y.initiative"), scope.worksIn("y.initiative"), ReaderScope.recusedFromLatest("y.initiative"))))
                 .parts("operation_action")
                 .readableBy(READERS)
                 .events(

@@ -77,6 +77,7 @@ class EnrolmentRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("enrolment", "enrolment")
                 .readableBy(READERS)
+                .notSearchable("It has no name; the search finds the firm, whose page lists its enrolments")
                 .events(
                         "actor.enrolment-declined",
                         "actor.enrolment-dropped",

@@ -14,14 +14,14 @@ import org.springframework.stereotype.Component;
 @Component
 public class ActorSearch {
 
-    public record Found(UUID initiative, String name) {}
+    public record Found(UUID id, UUID initiative, String name) {}
 
     private static final int FEW = 500;
 
     /** Whether the reader sees one is asked in their order, until there are enough. */
     private static final String FOUND =
             """
-            SELECT a.initiative, a.name FROM (SELECT * FROM actor WHERE %1$s AND %2$s AND name_key LIKE ALL (:words) ORDER BY %3$s %5$s) a
+            SELECT a.id, a.initiative, a.name FROM (SELECT * FROM actor WHERE %1$s AND %2$s AND name_key LIKE ALL (:words) ORDER BY %3$s %5$s) a
             WHERE (SELECT %4$s FROM initiative_view i WHERE i.id = a.initiative)
             ORDER BY %3$s LIMIT :limit
             """;

@@ -13,6 +13,7 @@ import org.hito.audit.Comparison.Reading;
 import org.hito.audit.ErasedWords;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.hito.audit.record.Survivors;
 import org.hito.audit.record.TrailedRows;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,11 @@ class OrganisationRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(
                 RecordType.of("organisation", "organisation")
+                        .searchable(Searchable.of("organisation", "(SELECT * FROM organisation WHERE merged_into IS NULL) it", "it.name", "/actors/{it.id}")
+                                .matching("it.name || ' ' || coalesce(it.tax_id, '')")
+                                .withoutInitiative()
+                                .noting("'NIT ' || it.tax_id")
+                                .visibleIf(scope -> String.valueOf(organisations.mayRead())))
                         .parts("organisation_identity")
                         .events(
                                 "actor.organisation-changed",
@@ -56,6 +62,7 @@ class OrganisationRecords implements RecordDeclaration {
                         .comparedBy(this::comparisons),
                 RecordType.of("actor", "actor")
                         .readableBy(READERS)
+                        .notSearchable("Finder adds actors to the results from ActorSearch")
                         .events("actor.changed", "actor.identified", "actor.renamed")
                         .ownedBy("initiative")
                         .referencesOrganisation("organisation")

@@ -305,10 +305,14 @@ public class Organisations implements SubjectLoader<Organisation> {
                 .with("name", now.name()));
     }
 
-    private void mustBeRead() {
+    boolean mayRead() {
         PersonView person = people.current();
-        if (READERS.stream().noneMatch(person::has)
-                && access.bodiesOf(person.id()).isEmpty()) {
+        return READERS.stream().anyMatch(person::has)
+                || !access.bodiesOf(person.id()).isEmpty();
+    }
+
+    private void mustBeRead() {
+        if (!mayRead()) {
             throw new NotAllowed("problem.actor-register-not-read");
         }
     }

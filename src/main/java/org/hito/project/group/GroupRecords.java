@@ -5,6 +5,7 @@ import static org.hito.audit.record.ReadRule.READERS;
 import java.util.List;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.hito.project.register.ProjectAccess;
 import org.springframework.stereotype.Component;
 
@@ -22,6 +23,9 @@ class GroupRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("group", "project_group")
                 .readableBy(READERS)
+                .searchable(Searchable.of("group", "project_group it", "it.theme", "/groups/{it.id}")
+                        .visibleIf(scope -> scope.worksIn("it.initiative")
+                        + " OR it.id IN (SELECT working_group FROM project_group_member WHERE person = :person)"))
                 .events("project.group-changed", "project.group-closed", "project.group-formed")
                 .ownedBy("initiative")
                 .page("/groups/{id}")

@@ -24,6 +24,7 @@ import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
 import org.hito.project.register.GateOutcome;
 import org.hito.project.register.ProjectAccess;
@@ -122,6 +123,12 @@ class ProjectRecords implements RecordDeclaration {
                         .processes(READERS, "project-gate")
                         .retainedAs(DECISIONS),
                 RecordType.of("spending", "project_spending")
+                        .searchable(Searchable.of("expense", "project_spending it JOIN project p ON p.id = it.project", "it.concept", "/projects/{p.id}")
+                                .matching("it.concept || ' ' || it.payee")
+                                .inInitiative("p.initiative")
+                                .noting("it.payee")
+                                .dated("it.spent_on")
+                                .visibleIf(scope -> scope.worksIn("p.initiative")))
                         .parts("project_contribution")
                         .readableBy(READERS)
                         .events(
@@ -138,6 +145,14 @@ class ProjectRecords implements RecordDeclaration {
                                 """)),
                 RecordType.of("project", "project")
                         .readableBy(READERS)
+                        .searchable(Searchable.of("project", "project it", "it.name", "/projects/{it.id}")
+                                .matching("it.name || ' ' || it.reference")
+                                .noting("it.reference")
+                                .visibleIf(scope -> access.searchCondition(scope, "it.id")))
+                        .searchable(Searchable.of("contribution", "contribution it JOIN organisation o ON o.id = it.organisation AND it.project IS NOT NULL", "it.purpose", "/contributions/{it.id}")
+                                .matching("it.purpose", Searchable.ORGANISATION)
+                                .noting("o.name")
+                                .visibleIf(scope -> scope.sees("it.initiative") + " AND " + access.searchCondition(scope, "it.project")))
                         .events(
                                 "project.before-council",
                                 "project.ended-with-initiative",

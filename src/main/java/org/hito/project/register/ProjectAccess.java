@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.audit.record.SearchScope;
 import org.hito.council.item.ReaderScope;
 import org.hito.council.round.RoundAccess;
 import org.hito.identity.People;
@@ -134,6 +135,12 @@ public class ProjectAccess {
                 .param("person", person.id())
                 .param("groups", working.toArray(UUID[]::new))
                 .param("bodies", bodies.toArray(UUID[]::new));
+    }
+
+    /** The SQL condition that the user sees the project whose id is in this column. */
+    public String searchCondition(SearchScope scope, String project) {
+        scope.bind(this::bind);
+        return ":any AND (SELECT %s FROM project p WHERE p.id = %s)".formatted(SEEN, project);
     }
 
     /** Projects that were put before a body of the acting person, without those from which that person is recused. */

@@ -44,6 +44,7 @@ class VersionRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("publication", "publication_version")
                 .readableBy(READERS)
+                .notSearchable("A version has no name, and repeats data of its initiative")
                 .events(
                         "publication.published",
                         "publication.returned",

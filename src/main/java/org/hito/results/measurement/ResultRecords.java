@@ -17,6 +17,7 @@ import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
 import org.hito.results.indicator.Indicators;
 import org.springframework.stereotype.Component;
@@ -58,6 +59,8 @@ class ResultRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("indicator", "results_indicator")
+                .searchable(Searchable.of("indicator", "results_indicator it", "it.name", "/indicators/{it.id}")
+                        .noting("it.unit"))
                 .parts("results_measurement", "results_firm_value")
                 .readableBy(READERS)
                 .events(

@@ -1,12 +1,14 @@
-package org.hito.dashboard.web;
+package org.hito.dashboard.search.web;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.audit.LoggedReads;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.Outcome;
-import org.hito.dashboard.Finder;
+import org.hito.dashboard.search.Finder;
+import org.hito.dashboard.search.GlobalSearch;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -28,12 +30,23 @@ class SearchPage implements LoggedReads {
     record DecisionJson(
             UUID round, String title, RoundStatus status, @Nullable Outcome outcome, @Nullable List<String> chosen) {}
 
-    record FoundJson(List<InitiativeJson> initiatives, List<ActorJson> actors, List<DecisionJson> decisions) {}
+    @Schema(name = "SearchResult")
+    record ResultJson(String type, UUID id, String title, @Nullable UUID initiative, String url) {}
 
-    private final Finder finder;
+    record FoundJson(
+            List<InitiativeJson> initiatives,
+            List<ActorJson> actors,
+            List<DecisionJson> decisions,
+            List<ResultJson> results) {}
 
-    SearchPage(Finder finder) {
-        this.finder = finder;
+    private static final int PER_TYPE = 20;
+    private static final int SHOWN_PER_TYPE = 5;
+    private static final int SHOWN_OF_ONE_TYPE = 100;
+
+    private final GlobalSearch search;
+
+    SearchPage(GlobalSearch search) {
+        this.search = search;
     }
 
     @Override
@@ -42,16 +55,20 @@ class SearchPage implements LoggedReads {
     }
 
     @GetMapping("/search")
-    String search(@RequestParam(defaultValue = "") String q, Model model) {
+    String search(@RequestParam(defaultValue = "") String q, @RequestParam(defaultValue = "") String type, Model model) {
+        int limit = type.isEmpty() ? PER_TYPE : SHOWN_OF_ONE_TYPE + 1;
         model.addAttribute("q", q.strip());
-        model.addAttribute("found", finder.find(q));
+        model.addAttribute("type", type);
+        model.addAttribute("most", type.isEmpty() ? SHOWN_PER_TYPE : SHOWN_OF_ONE_TYPE);
+        model.addAttribute("groups", search.find(q, type, limit).groups());
         return "portfolio/search";
     }
 
     @GetMapping("/api/search")
     @ResponseBody
     FoundJson find(@RequestParam(defaultValue = "") String q) {
-        Finder.Found found = finder.find(q);
+        GlobalSearch.Results results = search.find(q, "", PER_TYPE);
+        Finder.Found found = results.found();
         return new FoundJson(
                 found.initiatives().stream()
                         .map(it -> new InitiativeJson(it.id(), it.reference(), it.name()))
@@ -71,6 +88,11 @@ class SearchPage implements LoggedReads {
                                 it.end().status(),
                                 it.end().outcome(),
                                 it.chosen()))
+                        .toList(),
+                results.groups().stream()
+                        .flatMap(group -> group.hits().stream())
+                        .flatMap(it -> Stream.ofNullable(it.url())
+                                .map(url -> new ResultJson(it.type(), it.id(), it.title(), it.initiative(), url)))
                         .toList());
     }
 }

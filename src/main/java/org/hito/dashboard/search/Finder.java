@@ -1,4 +1,4 @@
-package org.hito.dashboard;
+package org.hito.dashboard.search;
 
 import java.util.List;
 import java.util.Locale;
@@ -23,15 +23,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class Finder {
 
-    private static final int EACH = 20;
+    public record FoundActor(UUID id, String name, Initiative initiative) {}
 
-    public record FoundActor(String name, Initiative initiative) {}
-
-    public record Found(List<InitiativeList.Row> initiatives, List<FoundActor> actors, List<Round> decisions) {
-        public boolean isEmpty() {
-            return initiatives.isEmpty() && actors.isEmpty() && decisions.isEmpty();
-        }
-    }
+    public record Found(List<InitiativeList.Row> initiatives, List<FoundActor> actors, List<Round> decisions) {}
 
     private final InitiativeList list;
     private final Initiatives initiatives;
@@ -45,11 +39,11 @@ public class Finder {
         this.items = items;
     }
 
-    public Found find(String text) {
+    public Found find(String text, int limit) {
         if (SearchWords.patterns(text).length == 0) {
             return new Found(List.of(), List.of(), List.of());
         }
-        List<ActorSearch.Found> found = actors.find(text, EACH);
+        List<ActorSearch.Found> found = actors.find(text, limit);
         Map<UUID, Initiative> of =
                 initiatives
                         .all(found.stream()
@@ -59,32 +53,32 @@ public class Finder {
                         .stream()
                         .collect(Collectors.toMap(Initiative::id, Function.identity()));
         return new Found(
-                initiatives(text),
+                initiatives(text, limit),
                 found.stream()
                         .flatMap(it -> Stream.ofNullable(of.get(it.initiative()))
-                                .map(initiative -> new FoundActor(it.name(), initiative)))
+                                .map(initiative -> new FoundActor(it.id(), it.name(), initiative)))
                         .toList(),
-                items.find(text, EACH));
+                items.find(text, limit));
     }
 
     /** Those whose name begins with the text first: where thousands hold a word, the wanted one would be far behind. */
-    private List<InitiativeList.Row> initiatives(String text) {
+    private List<InitiativeList.Row> initiatives(String text, int limit) {
         InitiativeList.Filter filter = new InitiativeList.Filter(null, null, text, false, false);
         String begin = PlainName.of(text);
         Predicate<InitiativeList.Row> begins = it -> PlainName.of(it.name()).startsWith(begin);
-        List<InitiativeList.Row> first = list.page(filter, null, EACH).items();
+        List<InitiativeList.Row> first = list.page(filter, null, limit).items();
         // the list goes by name, and from the text on come those that begin with it
         String there =
                 Cursor.of(text.strip().toLowerCase(Locale.ROOT), new UUID(0, 0)).encoded();
         List<InitiativeList.Row> further =
-                first.size() < EACH ? List.of() : list.page(filter, there, EACH).items();
+                first.size() < limit ? List.of() : list.page(filter, there, limit).items();
         return Stream.of(
                         first.stream().filter(begins),
                         further.stream().filter(begins),
                         first.stream().filter(begins.negate()))
                 .flatMap(Function.identity())
                 .distinct()
-                .limit(EACH)
+                .limit(limit)
                 .toList();
     }
 }

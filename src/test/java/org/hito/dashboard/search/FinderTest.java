@@ -1,4 +1,4 @@
-package org.hito.dashboard;
+package org.hito.dashboard.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,7 +41,7 @@ class FinderTest {
         }
         named(mark + " al frente");
 
-        Finder.Found found = community.as(as.view("auditor").id(), () -> finder.find(mark));
+        Finder.Found found = community.as(as.view("auditor").id(), () -> finder.find(mark, MANY - 1));
 
         List<String> names = found.initiatives().stream().map(it -> it.name()).toList();
         assertThat(names).startsWith(mark + " al frente").hasSize(MANY - 1).doesNotHaveDuplicates();

@@ -1,0 +1,50 @@
+package org.hito.dashboard.search;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.hito.platform.SearchWords;
+import org.hito.platform.TaxId;
+
+/** The words of a search, in lower case and without accents. */
+record SearchTerms(List<String> words) {
+
+    private static final Pattern LETTER_OR_DIGIT = Pattern.compile("[\\p{L}\\p{N}]");
+    private static final Pattern OUTER_PUNCTUATION = Pattern.compile("^[^\\p{L}\\p{N}]+|[^\\p{L}\\p{N}]+$");
+
+    /** Punctuation around a word is ignored, so that a name can be pasted with its quotation marks. */
+    static SearchTerms of(String typed) {
+        return new SearchTerms(Arrays.stream(SearchWords.plain(typed).split("[\\s\\p{Z}]+"))
+                .filter(LETTER_OR_DIGIT.asPredicate())
+                .map(word -> OUTER_PUNCTUATION.matcher(word).replaceAll(""))
+                .toList());
+    }
+
+    /** The same, but a tax id in any spelling becomes the digits that are stored. */
+    static SearchTerms ofTaxIdOrName(String typed) {
+        return TaxId.read(typed)
+                .map(it -> new SearchTerms(List.of(it.taxId().digits())))
+                .orElseGet(() -> of(typed));
+    }
+
+    /** Drops a first word that names the type, so that "sesión promotor" finds sessions of the promoter council. */
+    SearchTerms withoutTypeName(String pluralLabel) {
+        String label = SearchWords.plain(pluralLabel).split(" ", 2)[0];
+        boolean named = !words.isEmpty() && Stream.of("", "s", "es").anyMatch(it -> label.equals(words.get(0) + it));
+        return named ? new SearchTerms(words.subList(1, words.size())) : this;
+    }
+
+    /** The {@code LIKE} patterns to look up in a trigram index. It can find one or two letters only at the start of a word. */
+    List<String> indexPatterns() {
+        List<String> patterns = SearchWords.telling(text());
+        List<String> indexed = patterns.stream().filter(SearchWords::isIndexed).toList();
+        return indexed.isEmpty()
+                ? patterns.stream().map(it -> "% " + it.substring(1)).toList()
+                : indexed;
+    }
+
+    String text() {
+        return String.join(" ", words);
+    }
+}

@@ -1,0 +1,5 @@
+/** The search across all record types. */
+@NullMarked
+package org.hito.dashboard.search;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package org.hito.dashboard.search.web;
+
+import org.jspecify.annotations.NullMarked;

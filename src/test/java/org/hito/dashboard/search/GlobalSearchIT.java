@@ -1,0 +1,206 @@
+package org.hito.dashboard.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.hito.audit.record.Aspect;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.RecordTypes;
+import org.hito.audit.record.Searchable;
+import org.hito.platform.SearchWords;
+import org.hito.platform.TaxId;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.hito.testing.Community;
+import org.hito.testing.HitoTest;
+import org.hito.testing.TestPostgres;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.test.context.ActiveProfiles;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.transaction.annotation.Transactional;
+import tools.jackson.databind.json.JsonMapper;
+
+@HitoTest(properties = "hito.test.alone=search-and-export")
+@ActiveProfiles("demo")
+class GlobalSearchIT {
+
+    private static final int ALL = 10_000;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    Community community;
+
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @Autowired
+    JsonMapper json;
+
+    @Autowired
+    RecordTypes types;
+
+    @Autowired
+    RecordSearch search;
+
+    @Autowired
+    MessageSource texts;
+
+    @Test
+    void everyRecordTypeWithAPageIsSearchableOrSaysWhyNot() {
+        assertThat(types.all())
+                .filteredOn(it -> it.all(Aspect.Page.class).stream().anyMatch(Aspect.Page::asOf)
+                        || it.first(Aspect.InitiativeSection.class).isPresent())
+                .isNotEmpty()
+                .filteredOn(it -> it.first(Searchable.class).isEmpty()
+                        && it.first(Aspect.NotSearchable.class).isEmpty())
+                .extracting(RecordType::name)
+                .as("record types that need searchable(...) or notSearchable(...)")
+                .isEmpty();
+    }
+
+    @Test
+    @Transactional
+    void everySearchedTextHasAnIndex(@Value("${spring.datasource.url}") String url) throws Exception {
+        try (var superuser = TestPostgres.asSuperuser(url);
+                var statement = superuser.createStatement()) {
+            statement.execute("ANALYZE");
+        }
+        jdbc.execute("SET LOCAL enable_seqscan = off; SET LOCAL enable_indexscan = off; SET LOCAL enable_nestloop = off");
+        // with this cost, an index wins even on a table of a few rows
+        jdbc.execute("SET LOCAL cpu_operator_cost = 1");
+        for (Searchable declared : types.all(Searchable.class)) {
+            for (String text : declared.texts()) {
+                String sql = "EXPLAIN SELECT 1 FROM %s WHERE searchable_text(%s) LIKE '%%xyz%%'".formatted(declared.from(), text);
+                assertThat(jdbc.queryForList(sql, String.class))
+                        .as(sql)
+                        .anyMatch(line -> line.contains("Index Cond: (searchable_text("));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "project, project, name",
+        "project, project, reference",
+        "event, encounter, name",
+        "indicator, results_indicator, name",
+        "action, operation_action, name",
+        "service, cluster_service, name",
+        "need, business_need, what",
+        "contribution, contribution, purpose",
+        "session, council_session, place",
+        "initiative, initiative, reference"
+    })
+    void findsARecordWhateverTheCaseAndAccents(String type, String table, String column) throws Exception {
+        Map<String, Object> row =
+                jdbc.queryForMap("SELECT id::text, %s AS text FROM %s ORDER BY 2, 1 LIMIT 1".formatted(column, table));
+        String typed = SearchWords.plain((String) row.get("text")).toUpperCase(Locale.ROOT);
+
+        assertThat(ids("auditor", typed, type)).contains((String) row.get("id"));
+    }
+
+    @Test
+    void findsATaxIdHoweverItIsTyped() throws Exception {
+        Map<String, Object> firm = jdbc.queryForMap(
+                "SELECT id::text, tax_id FROM organisation WHERE tax_id ~ '^[89].{8}$' AND merged_into IS NULL ORDER BY 2 LIMIT 1");
+        TaxId nit = new TaxId((String) firm.get("tax_id"));
+
+        for (String typed : List.of(
+                nit.digits(),
+                nit.toString(),
+                "NIT: " + nit,
+                nit.digits() + nit.checkDigit(),
+                nit.toString().replace(".", " ").replace("-", " - "))) {
+            assertThat(ids("director", typed, "organisation")).as(typed).containsExactly((String) firm.get("id"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"auditor", "director", "secretary", "council1", "advisor1", "admin"})
+    void aRecordIsFoundExactlyIfItsPageOpens(String user) throws Exception {
+        assertThat(disagreements(user)).isEmpty();
+    }
+
+    @Test
+    void aRecusedMemberFindsNoProjectsActionsOrConditionsOfTheItem() throws Exception {
+        List<String> closed = List.of("project", "action", "condition");
+        closed.forEach(type -> assertThat(all("council2", type)).as(type).isNotEmpty());
+
+        jdbc.update("UPDATE council_round_seat SET recusal = 'DECLARED' WHERE holder = ?", as.view("council2").id());
+
+        closed.forEach(type -> assertThat(all("council2", type)).as(type).isEmpty());
+        // the page of a condition opens, but its read rule hides it from recused members
+        assertThat(disagreements("council2")).filteredOn(it -> !it.startsWith("condition")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"%", "_", "\\", "'; --", ":person ?", "   "})
+    void signsAreNoWildcards(String typed) throws Exception {
+        assertThat(ids("director", typed, "project")).isEmpty();
+    }
+
+    @Test
+    void aCommonWordGivesAFewOfEachTypeAndALinkToMore() throws Exception {
+        assertThat(ids("auditor", "de", "organisation")).hasSize(20);
+        assertThat(open("auditor", "/search?q=de").getContentAsString())
+                .contains("id=\"found-project\"", "/search?q=de&amp;type=organisation");
+        assertThat(open("auditor", "/search?q=de&type=organisation").getContentAsString())
+                .contains("id=\"found-organisation\"")
+                .doesNotContain("id=\"found-project\"");
+    }
+
+    /** Opens the pages of some records of each type that the user finds, and of some that only the auditor finds. */
+    private List<String> disagreements(String user) throws Exception {
+        List<String> wrong = new ArrayList<>();
+        for (String type : types.all(Searchable.class).stream().map(Searchable::type).distinct().toList()) {
+            List<SearchHit> found = all(user, type);
+            Stream<SearchHit> hidden = all("auditor", type).stream()
+                    .filter(it -> !found.contains(it) && it.url().endsWith(it.id().toString()));
+            for (SearchHit hit : Stream.concat(found.stream().limit(2), hidden.limit(2)).toList()) {
+                int status = open(user, hit.url()).getStatus();
+                if ((status == 200) != found.contains(hit)) {
+                    wrong.add(type + " " + hit.url() + " answers " + status);
+                }
+            }
+        }
+        return wrong;
+    }
+
+    /** The name of a type finds all its records. */
+    private List<SearchHit> all(String user, String type) {
+        String label = texts.getMessage("search.type." + type, null, LocaleContextHolder.getLocale());
+        return community.as(as.view(user).id(), () -> search.find(label.split(" ", 2)[0], type, ALL));
+    }
+
+    private List<String> ids(String user, String typed, String type) throws Exception {
+        return json.readTree(Answer.of(mvc, 200, get("/api/search").param("q", typed).header("Authorization", as.bearer(user))))
+                .required("results")
+                .valueStream()
+                .filter(it -> it.path("type").asString().equals(type))
+                .map(it -> it.path("id").asString())
+                .toList();
+    }
+
+    private MockHttpServletResponse open(String user, String url) throws Exception {
+        return mvc.perform(get(url).with(as.visitor(user))).andReturn().getResponse();
+    }
+}
