@@ -138,39 +138,6 @@ public class LatelyDone {
         return places(asked, after).with(this::done);
     }
 
-    /**
-     * The first page of each of these initiatives, by their ids, read together; the next ones are those of {@link #page}. Where nothing was
-     * done there is none.
-     */
-    @Transactional(readOnly = true)
-    public Map<UUID, PageOf<Done>> firstPages(Collection<UUID> each, LocalDate from, LocalDate to) {
-        Map<String, List<Found>> found = jdbc
-                .sql("SELECT e.* FROM unnest(:streams) AS asked (stream) CROSS JOIN LATERAL ("
-                        + "SELECT e.stream, e.seq, e.at FROM audit_entry e WHERE e.stream = asked.stream AND " + SEEN
-                        + IN_TIME
-                        + " ORDER BY e.at DESC, e.seq DESC LIMIT :limit) e")
-                .param(
-                        "streams",
-                        each.stream()
-                                .map(it -> AuditStream.initiative(it).name())
-                                .toArray(String[]::new))
-                .params(inTime(from, to))
-                .query(FOUND)
-                .list()
-                .stream()
-                .collect(Collectors.groupingBy(Found::stream));
-        Map<UUID, PageOf<Place>> places = new HashMap<>();
-        found.forEach((stream, rows) -> places.put(initiative(stream), page(rows)));
-        Map<UUID, List<Done>> done = done(places.values().stream()
-                        .flatMap(it -> it.items().stream())
-                        .toList())
-                .stream()
-                .collect(Collectors.groupingBy(Done::initiative));
-        Map<UUID, PageOf<Done>> pages = new HashMap<>();
-        places.forEach((id, page) -> pages.put(id, new PageOf<>(Objects.requireNonNull(done.get(id)), page.next())));
-        return pages;
-    }
-
     private List<Done> done(List<Place> places) {
         Map<Place, HistoryEntry> entries = history.at(places);
         Set<UUID> ids = places.stream().map(it -> initiative(it.stream())).collect(Collectors.toSet());

@@ -145,36 +145,23 @@ class CockpitTest extends ProjectJourney {
     }
 
     @Test
-    void theReportSumsUpWhatRepeatsAndLeavesOutWhatOnlyAuditorsRead() throws Exception {
-        for (int i = 0; i < 4; i++) {
-            client.upload("director", initiative, "estudio.pdf", ApiClient.PDF).must(201);
-        }
+    void theReportHasNoLogLinesAndNoPersonalTasks() throws Exception {
+        client.upload("director", initiative, "estudio.pdf", ApiClient.PDF).must(201);
         String reference = client.get("director", "/api/initiatives/" + initiative)
                 .must(200)
                 .body()
                 .path("reference")
                 .asString();
 
-        assertThat(read(client.bytes("director", "/api/portfolio/report?q=" + reference)))
-                .containsPattern("adjuntó\\s+4\\s+archivos")
-                .doesNotContain("estudio.pdf");
-        String day = submittedOn(energy());
-        assertThat(read(client.bytes("director", "/api/portfolio/report?q=energia&from=" + day + "&to=" + day)))
-                .contains("Se presentó el hito")
-                .doesNotContain("huella");
-    }
-
-    /** Its first milestone. */
-    private String submittedOn(String id) {
-        return client.get("director", "/api/initiatives/" + id + "/history?kind=initiative&limit=200")
+        String task = client.get("director", "/api/tasks?initiative=" + initiative)
                 .must(200)
                 .body()
-                .path("items")
-                .valueStream()
-                .filter(it -> it.path("event").asString().equals("initiative.milestone-submitted"))
-                .map(it -> it.path("at").asString().substring(0, 10))
-                .findFirst()
-                .orElseThrow();
+                .at("/items/0/name")
+                .asString();
+
+        assertThat(read(client.bytes("director", "/api/portfolio/report?q=" + reference)))
+                .contains(reference)
+                .doesNotContain("estudio.pdf", "adjuntó", task);
     }
 
     private static String read(byte[] paper) throws Exception {

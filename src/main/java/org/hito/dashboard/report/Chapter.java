@@ -1,19 +1,29 @@
 package org.hito.dashboard.report;
 
-import java.time.LocalDate;
 import java.util.List;
 import org.hito.council.decision.Decision;
 import org.hito.dashboard.cockpit.Cockpit;
+import org.hito.dashboard.report.PendingDecisions.PendingDecision;
+import org.hito.operation.year.RunningYear;
+import org.hito.organisation.register.RegisteredActor;
+import org.hito.project.register.ProjectSummary;
+import org.hito.results.reading.ReadIndicator;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What the report tells of one initiative.
+ * The report's data for one initiative, limited to what the reader may see.
  *
- * @param decisions of the period
- * @param done the latest of what was done in the period, newest first
+ * @param decisions those of the reporting period
+ * @param year null if none is running, or if the reader is recused from it
+ * @param firms the participating firms
  * @param changed whether one of its records is known to differ from the audit log
  */
-public record Chapter(Cockpit.Line line, List<Decision> decisions, List<Line> done, boolean changed) {
-
-    /** What was done on a day, in a sentence. */
-    public record Line(LocalDate day, String sentence) {}
-}
+public record Chapter(
+        Cockpit.Line line,
+        List<PendingDecision> pending,
+        List<Decision> decisions,
+        @Nullable RunningYear year,
+        List<ReadIndicator> indicators,
+        List<ProjectSummary> projects,
+        List<RegisteredActor> firms,
+        boolean changed) {}

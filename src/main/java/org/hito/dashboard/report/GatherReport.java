@@ -1,8 +1,11 @@
 package org.hito.dashboard.report;
 
+import static java.util.stream.Collectors.groupingBy;
+
+import org.hito.operation.year.VisibleYears;
+import org.hito.operation.year.RunningYears;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -10,86 +13,99 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.record.KnownDifferences;
 import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionRegister;
-import org.hito.dashboard.LatelyDone;
-import org.hito.dashboard.LatelyDone.Done;
 import org.hito.dashboard.cockpit.Cockpit;
+import org.hito.dashboard.report.PendingDecisions.PendingDecision;
 import org.hito.initiative.InitiativeList;
+import org.hito.operation.year.RunningYear;
+import org.hito.organisation.enrolment.Participation;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.project.register.ProjectList;
+import org.hito.project.register.ProjectSummary;
+import org.hito.results.reading.ReadIndicator;
+import org.hito.results.reading.ReadIndicators;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Gathers the initiatives that a report is on, those that are late first, as its reader sees them today. */
+/** Loads the report's data as the current user may read them. Initiatives with the worst status come first. */
 @Component
 public class GatherReport {
 
-    /** More do not find room on the page of an initiative, and one more than do tells that there are more. */
-    private static final int LATEST = 25;
+    /** @param complete false if the filter matches more initiatives than the summary covers */
+    public record Preview(ExecutiveSummary summary, boolean complete) {}
 
-    /** A workbook has room, and somebody waits for it. */
-    private static final int MOST = 500;
+    private static final int BATCH = 50;
 
-    /** So many initiatives are asked about at once. */
-    private static final int TOGETHER = 50;
-
-    /** In percent of the whole report; the rest is writing it, which takes long on paper. */
-    private static final int GATHERED_FOR_PAPER = 5;
-
-    private static final int GATHERED = 80;
+    /** The percentage of the progress bar that loading takes. */
+    static final int LOADED = 30;
 
     private final Cockpit cockpit;
+    private final PendingDecisions pending;
     private final DecisionRegister decisions;
-    private final LatelyDone lately;
-    private final DoneInBrief brief;
+    private final RunningYears years;
+    private final VisibleYears visibleYears;
+    private final ReadIndicators indicators;
+    private final ProjectList projects;
+    private final Participation participation;
     private final ReportProgress progress;
     private final KnownDifferences differences;
 
-    GatherReport(
-            Cockpit cockpit,
-            DecisionRegister decisions,
-            LatelyDone lately,
-            DoneInBrief brief,
-            ReportProgress progress,
-            KnownDifferences differences) {
+    GatherReport(Cockpit cockpit, PendingDecisions pending, DecisionRegister decisions, RunningYears years, VisibleYears visibleYears, ReadIndicators indicators, ProjectList projects, Participation participation, ReportProgress progress, KnownDifferences differences) {
         this.cockpit = cockpit;
+        this.pending = pending;
         this.decisions = decisions;
-        this.lately = lately;
-        this.brief = brief;
+        this.years = years;
+        this.visibleYears = visibleYears;
+        this.indicators = indicators;
+        this.projects = projects;
+        this.participation = participation;
         this.progress = progress;
         this.differences = differences;
     }
 
-    /** @param paged whether each initiative has one page for all that is told of it */
+    /** Summarises the first initiatives by name, so that a page stays fast with any number of them. */
     @Transactional(readOnly = true)
-    public List<Chapter> of(InitiativeList.Filter filter, LocalDate from, LocalDate to, boolean paged) {
-        List<Cockpit.Line> lines = PageOf.all(after -> cockpit.page(filter, after, PageLimit.MAX))
-                .sorted(Comparator.comparingInt(Cockpit.Line::lateBy).reversed().thenComparing(it -> it.initiative()
-                        .name()))
+    public Preview preview(InitiativeList.Filter filter, int limit) {
+        PageOf<Cockpit.Line> page = cockpit.page(filter, null, limit, 0);
+        List<Cockpit.Line> lines = page.items().stream().sorted(ExecutiveSummary.WORST_FIRST).toList();
+        return new Preview(new ExecutiveSummary(lines, pending.of(lines)), page.next() == null);
+    }
+
+    @Transactional(readOnly = true)
+    public List<Chapter> of(InitiativeList.Filter filter, LocalDate from, LocalDate to) {
+        List<Cockpit.Line> lines = PageOf.all(after -> cockpit.page(filter, after, PageLimit.MAX, 0))
+                .sorted(ExecutiveSummary.WORST_FIRST)
                 .toList();
         List<Chapter> chapters = new ArrayList<>();
-        for (int i = 0; i < lines.size(); i += TOGETHER) {
-            chapters.addAll(
-                    chapters(lines.subList(i, Math.min(i + TOGETHER, lines.size())), from, to, paged ? LATEST : MOST));
-            progress.tell((paged ? GATHERED_FOR_PAPER : GATHERED) * chapters.size() / lines.size());
+        for (int i = 0; i < lines.size(); i += BATCH) {
+            chapters.addAll(chapters(lines.subList(i, Math.min(i + BATCH, lines.size())), from, to));
+            progress.tell(LOADED * chapters.size() / lines.size());
         }
         return chapters;
     }
 
-    private List<Chapter> chapters(List<Cockpit.Line> lines, LocalDate from, LocalDate to, int most) {
+    private List<Chapter> chapters(List<Cockpit.Line> lines, LocalDate from, LocalDate to) {
         List<UUID> ids = lines.stream().map(it -> it.initiative().id()).toList();
-        Map<UUID, List<Decision>> decided = decisions.ofEach(ids, from, to, PageLimit.DEFAULT);
-        Map<UUID, PageOf<Done>> done = lately.firstPages(ids, from, to);
+        Map<UUID, List<PendingDecision>> pendingOf = pending.of(lines).stream().collect(groupingBy(PendingDecision::initiative));
+        Map<UUID, List<Decision>> decisionsOf = decisions.ofEach(ids, from, to, PageLimit.DEFAULT);
+        Map<UUID, RunningYear> yearOf = years.of(ids);
+        Map<UUID, List<ReadIndicator>> indicatorsOf = indicators.latest(lines.stream()
+                .map(Cockpit.Line::initiative)
+                .filter(it -> it.status().open())
+                .map(InitiativeList.Row::id)
+                .toList());
+        Map<UUID, List<ProjectSummary>> projectsOf = projects.in(ids).stream().collect(groupingBy(ProjectSummary::initiative));
         return lines.stream()
-                .map(it -> {
-                    UUID id = it.initiative().id();
+                .map(line -> {
+                    UUID id = line.initiative().id();
                     return new Chapter(
-                            it,
-                            decided.getOrDefault(id, List.of()),
-                            brief.of(
-                                    PageOf.all(after -> after == null
-                                            ? done.getOrDefault(id, PageOf.empty())
-                                            : lately.page(new LatelyDone.Asked(id, null, from, to), after)),
-                                    most),
+                            line,
+                            pendingOf.getOrDefault(id, List.of()),
+                            decisionsOf.getOrDefault(id, List.of()),
+                            yearOf.containsKey(id) && visibleYears.areReadable(id) ? yearOf.get(id) : null,
+                            indicatorsOf.getOrDefault(id, List.of()),
+                            projectsOf.getOrDefault(id, List.of()),
+                            participation.firms(id),
                             isChanged(AuditStream.initiative(id)));
                 })
                 .toList();

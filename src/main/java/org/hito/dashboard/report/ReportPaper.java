@@ -1,61 +1,80 @@
 package org.hito.dashboard.report;
 
+import static org.hito.dashboard.report.ReportRows.row;
+import static org.hito.dashboard.report.ReportRows.rows;
+
 import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.council.item.ItemTitles;
+import org.hito.dashboard.PlanMoved;
 import org.hito.dashboard.cockpit.Cockpit;
-import org.hito.dashboard.cockpit.Stations.Station;
+import org.hito.dashboard.report.ExecutiveSummary.FundingBar;
+import org.hito.dashboard.status.Level;
 import org.hito.identity.community.Logos;
+import org.hito.initiative.InitiativeList;
+import org.hito.initiative.Phase;
+import org.hito.operation.year.RunningYear;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CommunityProfile;
 import org.hito.platform.PdfPrinter;
 import org.hito.platform.PdfSheet;
-import org.hito.platform.web.Moments;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** The report on paper: all initiatives on one page in front, then each on its own. */
+/** The report as a PDF: the executive summary, then each initiative on a new page. */
 @Component
 public class ReportPaper {
 
-    /** @param rows cells in the order of the headings; the first one names the row */
-    public record Table(String title, List<String> headings, List<List<String>> rows) {}
+    /** @param style a CSS class of the template */
+    public record Cell(String text, String style) {}
 
-    /** @param note phase and how it stands */
-    public record Part(String name, String note, List<Table> tables, List<String> done) {}
+    /** @param note shown below the table */
+    public record Table(String title, List<Cell> headings, List<List<Cell>> rows, String note) {}
 
-    /** In percent of the whole report: laying out comes before the first page is drawn, and packing after the last one. */
-    private static final int LAID_OUT = 30;
+    public record Part(String name, Cell status, String note, List<Table> tables) {}
 
-    private static final int DRAWN = 65;
+    public record Bar(String label, int width, String text) {}
 
-    private final ReportWords words;
-    private final ItemTitles titles;
-    private final Moments moments;
+    private static final List<ReportSection> ORDER = List.of(
+            ReportSection.STATUS,
+            ReportSection.MILESTONES,
+            ReportSection.PLAN,
+            ReportSection.INDICATORS,
+            ReportSection.MONEY,
+            ReportSection.PROJECTS,
+            ReportSection.FIRMS,
+            ReportSection.PENDING,
+            ReportSection.DECISIONS);
+
+    /** The summary lists this many pending decisions. The chapters list all of them. */
+    private static final int URGENT = 6;
+
+    /** The percentage of the progress bar that drawing the pages takes. */
+    private static final int DRAWING = 50;
+
+    private final ReportRows content;
+    private final ReportText text;
+    private final PlanMoved planMoved;
     private final PdfPrinter printer;
     private final Clock clock;
+    private final CommunityCalendar calendar;
     private final CommunityProfile community;
     private final Logos logos;
     private final ReportProgress progress;
 
-    ReportPaper(
-            ReportWords words,
-            ItemTitles titles,
-            Moments moments,
-            PdfPrinter printer,
-            Clock clock,
-            CommunityProfile community,
-            Logos logos,
-            ReportProgress progress) {
-        this.words = words;
-        this.titles = titles;
-        this.moments = moments;
+    ReportPaper(ReportRows content, ReportText text, PlanMoved planMoved, PdfPrinter printer, Clock clock, CommunityCalendar calendar, CommunityProfile community, Logos logos, ReportProgress progress) {
+        this.content = content;
+        this.text = text;
+        this.planMoved = planMoved;
         this.printer = printer;
         this.clock = clock;
+        this.calendar = calendar;
         this.community = community;
         this.logos = logos;
         this.progress = progress;
@@ -63,114 +82,98 @@ public class ReportPaper {
 
     public byte[] print(List<Chapter> chapters, LocalDate from, LocalDate to) {
         Locale language = LocaleContextHolder.getLocale();
+        ExecutiveSummary summary = ExecutiveSummary.of(chapters);
         Map<String, Object> values = Map.of(
                 "language", language.getLanguage(),
-                "title", words.say("portfolio.report.title", community.name()),
-                "period", words.say("portfolio.report.period", moments.day(from), moments.day(to)),
+                "title", text.get("report.title", community.name()),
+                "period", text.get("report.period", text.format(calendar.today()), text.format(from), text.format(to)),
                 "colour", community.onPaper().hex(),
                 "owner", community.name(),
                 "logo", logos.asAddress(community.logo()),
-                "front", front(chapters),
+                "front", List.of(statuses(summary), totals(summary), pending(summary)),
+                "bars", summary.bars().stream().map(this::bar).toList(),
                 "parts", chapters.stream().map(this::part).toList());
         return printer.print(
-                new PdfSheet("portfolio/report-paper", values, language, UUID.randomUUID(), clock.instant()),
-                page -> progress.tell(LAID_OUT
-                        + (DRAWN - LAID_OUT) * Math.min(page, chapters.size()) / Math.max(1, chapters.size())));
+                new PdfSheet("report/report-paper", values, language, UUID.randomUUID(), clock.instant()),
+                page -> progress.tell(GatherReport.LOADED + DRAWING * Math.min(page, chapters.size()) / Math.max(1, chapters.size())));
     }
 
-    private Table front(List<Chapter> chapters) {
-        return new Table(
-                // the title of the paper stands right above it
-                "",
-                words.headings("initiative", "phase", "milestone", "first", "planned", "expected", "late"),
-                chapters.stream()
-                        .map(Chapter::line)
-                        .map(it -> Stream.concat(
-                                        Stream.of(it.initiative().name(), words.standing(it)),
-                                        ReportWords.next(it)
-                                                .map(next -> Stream.of(
-                                                        next.milestone().phase().milestone(),
-                                                        words.first(it, next),
-                                                        words.day(
-                                                                next.milestone().planned()),
-                                                        words.expected(next),
-                                                        it.lateBy() == 0 ? "" : String.valueOf(it.lateBy())))
-                                                .orElse(Stream.of("", "", "", "", "")))
-                                .toList())
-                        .toList());
+    private Table statuses(ExecutiveSummary summary) {
+        String counts = summary.counts().entrySet().stream()
+                .map(it -> text.format(it.getKey()) + ": " + it.getValue())
+                .collect(Collectors.joining(" · "));
+        return table(
+                "report.statuses",
+                List.of("initiative", "phase", "status", "main-reason"),
+                rows(summary.lines(), it -> row(it.initiative().name(), text.stage(it.initiative()), it.health().overall(), content.mainReason(it.health()))),
+                counts.isEmpty() ? text.get("report.empty") : counts);
     }
 
-    private String late(Cockpit.Line line) {
-        return line.lateBy() == 0 ? "" : words.say("portfolio.cockpit.late", line.lateBy());
+    private Table totals(ExecutiveSummary summary) {
+        List<List<Object>> totals = ReportRows.money(summary.totals());
+        return table("report.totals", ReportSection.MONEY.columns(), totals, text.get(totals.isEmpty() ? "report.totals.none" : "report.totals.note"));
+    }
+
+    private Table pending(ExecutiveSummary summary) {
+        int count = summary.pending().size();
+        return table(
+                ReportSection.PENDING.titleKey(),
+                List.of("matter", "initiative", "forum", "due"),
+                rows(summary.pending().subList(0, Math.min(URGENT, count)), it -> row(it.title(), summary.initiativeOf(it), it.forum(), it.due())),
+                count > URGENT ? text.get("report.pending.more", count - URGENT) : count == 0 ? text.get("report.pending.none") : "");
+    }
+
+    private Bar bar(FundingBar bar) {
+        return new Bar(bar.initiative(), Math.min(100, bar.percent()), text.get("report.bar", bar.percent(), text.format(bar.needed()), bar.currency()));
     }
 
     private Part part(Chapter chapter) {
         Cockpit.Line line = chapter.line();
-        List<Table> tables = Stream.of(milestones(line), waiting(line), money(line), decisions(chapter))
+        InitiativeList.Row initiative = line.initiative();
+        String note = Stream.of(
+                        initiative.reference(),
+                        text.stage(initiative),
+                        line.lateBy() == 0 ? "" : text.get("portfolio.cockpit.late", line.lateBy()),
+                        initiative.phase() == null ? "" : planMoved.said(initiative, initiative.phase()),
+                        chapter.changed() ? text.get("integrity.warning.short") : "")
+                .filter(it -> !it.isEmpty())
+                .collect(Collectors.joining(" · "));
+        boolean created = line.stations().stream().allMatch(it -> it.reached() != null);
+        List<Table> tables = ORDER.stream()
+                .filter(it -> it != ReportSection.MILESTONES || !created)
+                .map(it -> table(it.titleKey(), it.columns(), content.of(it, chapter), note(it, chapter)))
                 .filter(it -> !it.rows().isEmpty())
                 .toList();
-        String late = late(line);
-        Part all = new Part(
-                line.initiative().name(),
-                line.initiative().reference() + " · " + words.standing(line) + (late.isEmpty() ? "" : " · " + late)
-                        + (chapter.changed() ? " · " + words.say("integrity.warning.short") : ""),
-                tables,
-                chapter.done().stream()
-                        .map(it -> moments.day(it.day()) + ": " + it.sentence())
-                        .toList());
-        return OnePage.of(all, words);
+        Level overall = line.health().overall();
+        return new Part(initiative.name(), cell(overall), note, tables);
     }
 
-    private Table milestones(Cockpit.Line line) {
-        return new Table(
-                words.say("portfolio.report.milestones"),
-                words.headings("milestone", "planned", "expected", "reached"),
-                line.stations().stream().map(it -> milestone(line, it)).toList());
+    private String note(ReportSection section, Chapter chapter) {
+        RunningYear running = chapter.year();
+        if (section == ReportSection.PLAN && running != null) {
+            return text.get("report.plan.note", String.valueOf(running.year().number()), running.done(), running.actions().size());
+        }
+        return section == ReportSection.MILESTONES
+                ? Stream.of(Phase.values()).map(it -> it.milestone() + ": " + text.get("Phase." + it)).collect(Collectors.joining(" · "))
+                : "";
     }
 
-    private List<String> milestone(Cockpit.Line line, Station it) {
-        return List.of(
-                words.milestone(line, it),
-                // what was decided elsewhere was not planned here
-                it.milestone().broughtIn() ? "–" : words.day(it.milestone().planned()),
-                words.expected(it),
-                words.reached(it));
+    /** Leaves out the columns that are blank in every row. */
+    private Table table(String title, List<String> columns, List<List<Object>> rows, String note) {
+        List<Integer> used = IntStream.range(0, columns.size())
+                .filter(i -> rows.stream().anyMatch(it -> !it.get(i).equals(ReportRows.BLANK)))
+                .boxed()
+                .toList();
+        List<Cell> headings = used.stream()
+                .map(i -> new Cell(text.heading(columns.get(i)), rows.stream().anyMatch(it -> it.get(i) instanceof Number) ? "num" : ""))
+                .toList();
+        return new Table(text.get(title), headings, rows.stream().map(it -> used.stream().map(it::get).map(this::cell).toList()).toList(), note);
     }
 
-    private Table waiting(Cockpit.Line line) {
-        return new Table(
-                words.say("portfolio.report.waiting"),
-                words.headings("what", "who", "since", "until"),
-                line.waiting().stream()
-                        .map(it -> List.of(
-                                it.what(),
-                                String.join(", ", it.who()),
-                                words.day(it.since()),
-                                it.due() == null ? "" : words.day(it.due())))
-                        .toList());
-    }
-
-    private Table money(Cockpit.Line line) {
-        return new Table(
-                words.say("portfolio.report.money"),
-                words.headings("currency", "needed", "promised", "received", "spent"),
-                line.money().stream()
-                        .map(it -> List.of(
-                                it.currency(),
-                                words.amount(it.needed()),
-                                words.amount(it.pledged()),
-                                words.amount(it.received()),
-                                words.amount(it.spent())))
-                        .toList());
-    }
-
-    private Table decisions(Chapter chapter) {
-        return new Table(
-                words.say("portfolio.report.decisions"),
-                words.headings("decision", "outcome", "day"),
-                chapter.decisions().stream()
-                        .map(it -> List.of(
-                                titles.say(it.title()), words.say("status." + it.outcome()), words.day(it.decidedAt())))
-                        .toList());
+    private Cell cell(Object value) {
+        if (value instanceof Level level) {
+            return new Cell(text.format(level), "level " + level);
+        }
+        return new Cell(text.format(value), value instanceof Number ? "num" : "");
     }
 }

@@ -71,6 +71,11 @@ public class VisibleYears {
                 .orElseThrow(() -> new NotFound("problem.year-not-found")));
     }
 
+    /** Whether the current user is not recused from the years of an initiative that they see. */
+    public boolean areReadable(UUID id) {
+        return access.sight(access.visible(id)) != Sight.BODY || !rounds.areClosed(id);
+    }
+
     public List<YearPaper> papers(Year year) {
         return papers.of(year.id());
     }

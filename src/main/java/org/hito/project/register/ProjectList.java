@@ -114,6 +114,14 @@ public class ProjectList {
         return PageOf.cut(rows, limit, it -> Cursor.of(it.proposedAt(), it.id()));
     }
 
+    /** The projects of these initiatives that the current user may see, newest first. */
+    public List<ProjectSummary> in(Collection<UUID> initiatives) {
+        return reached(SELECT, " AND p.initiative = ANY (:initiatives)" + NEWEST)
+                .param("initiatives", initiatives.toArray(UUID[]::new))
+                .query(this::summary)
+                .list();
+    }
+
     /** Those of these initiatives that run and stand at a gate, newest first, as far as the acting person sees them. */
     public List<ProjectSummary> at(Gate gate, Collection<UUID> initiatives) {
         return reached(

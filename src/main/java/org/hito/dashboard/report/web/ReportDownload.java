@@ -78,7 +78,7 @@ class ReportDownload {
         }
         Filter filter = new Filter(status, phase, q, late, mine);
         boolean pdf = format.equals("pdf");
-        List<Chapter> chapters = gather.of(filter, first, last, pdf);
+        List<Chapter> chapters = gather.of(filter, first, last);
         byte[] report = pdf ? paper.print(chapters, first, last) : workbook(chapters);
         progress.end();
         return ResponseEntity.ok()

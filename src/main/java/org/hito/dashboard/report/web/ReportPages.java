@@ -45,7 +45,7 @@ class ReportPages {
         if (initiatives.page(filter, null, FEW).next() == null) {
             response.setHeader("Location", report);
             response.setStatus(HttpServletResponse.SC_SEE_OTHER);
-            return "portfolio/report-making";
+            return "report/making";
         }
         progress.begin();
         // the browser stays on the page until the file comes, and after it
@@ -56,6 +56,6 @@ class ReportPages {
     @GetMapping("/cockpit/report/progress")
     String progress(Model model) {
         model.addAttribute("percent", progress.percent());
-        return "portfolio/report-making";
+        return "report/making";
     }
 }

@@ -1,0 +1,92 @@
+package org.hito.dashboard.report;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.council.item.ItemTitles;
+import org.hito.council.round.UndecidedItems;
+import org.hito.dashboard.cockpit.Cockpit;
+import org.hito.initiative.InitiativeList;
+import org.hito.platform.CommunityCalendar;
+import org.hito.project.register.ProjectList;
+import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskRow;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** What needs a decision: matters before a council, and projects that wait for their gate review. */
+@Component
+public class PendingDecisions {
+
+    public record PendingDecision(UUID initiative, String title, String forum, LocalDate since, @Nullable LocalDate due, String path) {}
+
+    static final Comparator<PendingDecision> DUE_FIRST = Comparator.comparing(PendingDecision::due, Comparator.nullsLast(Comparator.<LocalDate>naturalOrder()))
+            .thenComparing(PendingDecision::title);
+
+    private static final Set<String> GATE_FORMS = Set.of("decide-gate", "decide-unmet");
+
+    private final UndecidedItems items;
+    private final InboxTasks tasks;
+    private final ProjectList projects;
+    private final ItemTitles titles;
+    private final CommunityCalendar calendar;
+    private final ReportText text;
+
+    PendingDecisions(UndecidedItems items, InboxTasks tasks, ProjectList projects, ItemTitles titles, CommunityCalendar calendar, ReportText text) {
+        this.items = items;
+        this.tasks = tasks;
+        this.projects = projects;
+        this.titles = titles;
+        this.calendar = calendar;
+        this.text = text;
+    }
+
+    /** Returns those that the current user may see, earliest due date first. */
+    List<PendingDecision> of(List<Cockpit.Line> lines) {
+        List<UUID> active = lines.stream()
+                .map(Cockpit.Line::initiative)
+                .filter(it -> it.status().atWork())
+                .map(InitiativeList.Row::id)
+                .toList();
+        return Stream.concat(councilMatters(active), gateReviews(active))
+                .sorted(DUE_FIRST)
+                .toList();
+    }
+
+    private Stream<PendingDecision> councilMatters(List<UUID> initiatives) {
+        return items.of(initiatives).stream()
+                .map(it -> new PendingDecision(
+                        it.initiative(),
+                        titles.say(it.title()),
+                        it.body(),
+                        calendar.dayOf(it.submittedAt()),
+                        day(it.deadline()),
+                        it.round() == null ? "/initiatives/" + it.initiative() : "/rounds/" + it.round()));
+    }
+
+    private Stream<PendingDecision> gateReviews(List<UUID> initiatives) {
+        Map<UUID, List<TaskRow>> reviews = tasks.openIn(initiatives).stream()
+                .filter(it -> !it.held() && it.project() != null && GATE_FORMS.contains(it.form()))
+                .collect(Collectors.groupingBy(it -> Objects.requireNonNull(it.project())));
+        return projects.in(initiatives).stream()
+                .flatMap(project -> reviews.getOrDefault(project.id(), List.of()).stream()
+                        .map(task -> new PendingDecision(
+                                project.initiative(),
+                                project.name(),
+                                text.get("report.gate-review"),
+                                calendar.dayOf(task.created()),
+                                day(task.due()),
+                                "/projects/" + project.id())));
+    }
+
+    private @Nullable LocalDate day(@Nullable Instant at) {
+        return at == null ? null : calendar.dayOf(at);
+    }
+}

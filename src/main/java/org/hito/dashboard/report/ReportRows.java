@@ -1,0 +1,173 @@
+package org.hito.dashboard.report;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+import org.hito.council.item.ItemTitles;
+import org.hito.dashboard.PlanMoved;
+import org.hito.initiative.MilestonePlan.Move;
+import org.hito.dashboard.cockpit.Cockpit;
+import org.hito.dashboard.cockpit.Stations.Station;
+import org.hito.dashboard.cockpit.Stations.Why;
+import org.hito.dashboard.status.Health;
+import org.hito.initiative.InitiativeList;
+import org.hito.initiative.Phase;
+import org.hito.initiative.SettledThings;
+import org.hito.operation.year.RunningYear;
+import org.hito.organisation.register.FirmSize;
+import org.hito.organisation.register.RegisteredActor;
+import org.hito.platform.CommunityCalendar;
+import org.hito.project.register.ProjectSummary;
+import org.hito.results.indicator.Baseline;
+import org.hito.results.indicator.Target;
+import org.hito.results.measurement.Measurement;
+import org.hito.results.reading.ReadIndicator;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** The typed cells of each {@link ReportSection}. The PDF and the workbook both use them, so they cannot disagree. */
+@Component
+class ReportRows {
+
+    static final String BLANK = "";
+
+    private final ReportText text;
+    private final PlanMoved planMoved;
+    private final ItemTitles titles;
+    private final CommunityCalendar calendar;
+    private final SettledThings settled;
+
+    ReportRows(ReportText text, PlanMoved planMoved, ItemTitles titles, CommunityCalendar calendar, SettledThings settled) {
+        this.text = text;
+        this.planMoved = planMoved;
+        this.titles = titles;
+        this.calendar = calendar;
+        this.settled = settled;
+    }
+
+    List<List<Object>> of(ReportSection section, Chapter chapter) {
+        Cockpit.Line line = chapter.line();
+        return switch (section) {
+            case INITIATIVES -> List.of(initiative(line));
+            case MILESTONES -> rows(line.stations(), it -> milestone(line, it));
+            case PENDING -> rows(chapter.pending(), it -> row(it.title(), it.forum(), it.since(), it.due()));
+            case MONEY -> money(line.money());
+            case DECISIONS -> rows(chapter.decisions(), it -> row(titles.say(it.title()), text.get("status." + it.outcome()), calendar.dayOf(it.decidedAt())));
+            case STATUS -> rows(line.health().dimensions(), this::rating);
+            case PLAN -> chapter.year() == null ? List.of() : plan(chapter.year());
+            case INDICATORS -> rows(chapter.indicators(), this::indicator);
+            case PROJECTS -> rows(chapter.projects(), it -> project(line, it));
+            case FIRMS -> chapter.firms().isEmpty() ? List.of() : List.of(firms(chapter.firms()));
+        };
+    }
+
+    static List<List<Object>> money(List<Health.Money> money) {
+        return rows(money, it -> row(it.currency(), it.needed(), it.pledged(), it.received(), it.spent(), it.needed() == null ? null : it.gap(), it.overdue(), it.projectFunds()));
+    }
+
+    String mainReason(Health health) {
+        List<Health.Reason> reasons = health.reasons();
+        if (reasons.isEmpty()) {
+            return health.overall().needsAttention() ? text.get("health.restricted") : BLANK;
+        }
+        return reasons.get(0).text() + (reasons.size() == 1 ? "" : " · " + text.get("health.more", reasons.size() - 1));
+    }
+
+    private List<Object> initiative(Cockpit.Line line) {
+        InitiativeList.Row initiative = line.initiative();
+        List<Object> cells = new ArrayList<>(row(initiative.reference(), text.stage(initiative)));
+        Phase phase = initiative.phase();
+        if (phase == null) {
+            cells.addAll(row(null, null, null, null, null, null));
+        } else {
+            Station next = line.stations().get(phase.ordinal());
+            Move move = planMoved.of(initiative, phase);
+            cells.addAll(row(phase.milestone(), next.milestone().planned(), expected(next), line.lateBy(), move.from(), move.workingDays()));
+        }
+        cells.addAll(row(line.health().overall(), mainReason(line.health())));
+        return cells;
+    }
+
+    private List<Object> milestone(Cockpit.Line line, Station station) {
+        Phase phase = station.milestone().phase();
+        if (station.milestone().broughtIn()) {
+            return row(phase.milestone(), null, null, station.reached(), null, null, text.get("platform.phase.elsewhere"));
+        }
+        Move move = planMoved.of(line.initiative(), phase);
+        return row(phase.milestone(), station.milestone().planned(), expected(station), station.reached(), move.from(), move.workingDays(), null);
+    }
+
+    /** A date, or the reason why there is none. */
+    private @Nullable Object expected(Station station) {
+        if (station.expected() != null || station.why() == null) {
+            return station.expected();
+        }
+        return text.get(station.why() == Why.NO_SESSION ? "report.no-session" : "report.no-date");
+    }
+
+    private List<Object> rating(Health.Rating rating) {
+        List<String> reasons = new ArrayList<>();
+        if (rating.restricted()) {
+            reasons.add(text.get("health.restricted"));
+        }
+        rating.reasons().forEach(it -> reasons.add(it.text() + "."));
+        return row(text.get("health.dimension." + rating.name()), rating.level(), String.join(" ", reasons));
+    }
+
+    private List<List<Object>> plan(RunningYear running) {
+        boolean approved = running.year().approvedAt() != null;
+        return rows(running.actions(), it -> {
+            String state = it.late(calendar.today()) ? "OVERDUE" : it.status().name();
+            return row(it.name(), it.owner(), it.end(), it.progress(), text.get("report.action." + (approved ? state : "PROPOSED")));
+        });
+    }
+
+    private List<Object> indicator(ReadIndicator read) {
+        Baseline baseline = read.indicator().baseline();
+        Measurement last = read.last();
+        Target target = read.next(calendar.today());
+        return row(
+                read.indicator().name() + " (" + read.indicator().unit() + ")",
+                baseline == null ? null : baseline.value(),
+                last == null ? null : last.value(),
+                last == null ? null : last.on(),
+                target == null ? null : target.value(),
+                target == null ? null : target.by(),
+                text.get("status." + read.reading()));
+    }
+
+    private List<Object> project(Cockpit.Line line, ProjectSummary project) {
+        String settlement = line.initiative().status().open() ? null : settled.told(project.initiative(), project.id());
+        return row(
+                project.name(),
+                text.get("ProjectStage." + project.stage()),
+                settlement == null ? text.get("ProjectStatus." + project.status()) : settlement,
+                project.budget().total(),
+                project.budget().released(),
+                project.budget().spent());
+    }
+
+    private static List<Object> firms(List<RegisteredActor> firms) {
+        return row(
+                firms.size(),
+                count(firms, FirmSize.LARGE),
+                count(firms, FirmSize.MEDIUM),
+                count(firms, FirmSize.SMALL),
+                count(firms, FirmSize.MICRO),
+                count(firms, null),
+                firms.stream().filter(it -> it.actor().anchor()).count());
+    }
+
+    private static long count(List<RegisteredActor> firms, @Nullable FirmSize size) {
+        return firms.stream().filter(it -> it.actor().size() == size).count();
+    }
+
+    static <T> List<List<Object>> rows(List<T> records, Function<T, List<Object>> cells) {
+        return records.stream().map(cells).toList();
+    }
+
+    static List<Object> row(@Nullable Object... cells) {
+        return Arrays.stream(cells).map(it -> it == null ? BLANK : it).toList();
+    }
+}

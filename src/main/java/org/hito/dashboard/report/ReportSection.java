@@ -1,0 +1,42 @@
+package org.hito.dashboard.report;
+
+import java.util.List;
+
+/**
+ * The tables of the report, in the order of the workbook's sheets. Spreadsheets refer to sheets and columns by position, so add new
+ * ones at the end.
+ */
+enum ReportSection {
+    INITIATIVES("reference", "phase", "milestone", "planned", "expected", "late", "first", "moved", "status", "main-reason"),
+    MILESTONES("milestone", "planned", "expected", "reached", "first", "moved", "elsewhere"),
+    PENDING("matter", "forum", "since", "due"),
+    MONEY(
+            "health.money.currency",
+            "health.money.needed",
+            "health.money.pledged",
+            "health.money.received",
+            "health.money.spent",
+            "health.money.gap",
+            "health.money.overdue",
+            "health.money.projectFunds"),
+    DECISIONS("decision", "outcome", "day"),
+    STATUS("dimension", "status", "reasons"),
+    PLAN("action", "owner", "due", "progress", "status"),
+    INDICATORS("indicator", "baseline", "value", "day", "target", "target-day", "status"),
+    PROJECTS("project", "stage", "status", "budget", "released", "health.money.spent"),
+    FIRMS("firms", "FirmSize.LARGE", "FirmSize.MEDIUM", "FirmSize.SMALL", "FirmSize.MICRO", "no-size", "anchors");
+
+    private final List<String> columns;
+
+    ReportSection(String... columns) {
+        this.columns = List.of(columns);
+    }
+
+    List<String> columns() {
+        return columns;
+    }
+
+    String titleKey() {
+        return "report.section." + name();
+    }
+}
