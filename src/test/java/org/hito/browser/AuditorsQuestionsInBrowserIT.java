@@ -80,7 +80,7 @@ class AuditorsQuestionsInBrowserIT {
         follow("Quién aprobó, con qué votos y papeles");
         follow(DECISION);
         follow("Expediente");
-        assertThat(auditor.text()).contains("Recalculada: igual");
+        assertThat(auditor.text()).contains("Huella verificada");
     }
 
     @Test

@@ -44,7 +44,7 @@ class RolesInBrowserIT {
             assertThat(director.page.locator("#component-title")).hasText("Laboratorio de ensayos");
             assertThat(director.page.locator("svg .map-line:not(.is-faded)")).hasCount(1);
             assertThat(director.path()).startsWith(map).contains("component=");
-            director.page.locator("a:has-text('Como debería ser')").click();
+            director.page.locator("a:has-text('Situación deseada')").click();
             assertThat(director.page.locator("figure.is-target")).hasCount(1);
             assertThat(director.page.locator("#component-title")).hasText("Laboratorio de ensayos");
             director.mustBeSound();

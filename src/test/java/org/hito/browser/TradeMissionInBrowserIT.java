@@ -133,7 +133,7 @@ class TradeMissionInBrowserIT {
             director.page.check("input[name=guests][value=ALL]");
             director.mustBeSound();
             director.press(COMPLETE);
-            assertThat(director.text()).contains("Misión a Barranquilla", "El encuentro quedó convocado");
+            assertThat(director.text()).contains("Misión a Barranquilla", "El evento quedó convocado");
             return director.path().substring("/encounters/".length());
         }
     }
@@ -187,7 +187,7 @@ class TradeMissionInBrowserIT {
         assertThat(one("SELECT plain FROM notification_mail WHERE plain LIKE '%' || ? || '%'", links.get(0)))
                 .contains(
                         "Centro de Eventos del Caribe. No había salón para todos. Vea la agenda",
-                        "Ahora es así: "
+                        "Fecha y lugar: "
                                 + DateTimeFormatter.ofPattern("d MMM yyyy", Locale.forLanguageTag("es"))
                                         .format(today(mission)));
         try (Visitor firm = new Visitor(port, Screen.PHONE)) {
@@ -197,7 +197,7 @@ class TradeMissionInBrowserIT {
                             "What changed",
                             "Place: Centro de Eventos del Caribe (before, Puerta de Oro)",
                             "No había salón para todos",
-                            "What you answered");
+                            "Your reply");
             assertThat(firm.page.inputValue("input[name=who]")).isEqualTo("Ana Luz, gerente");
             firm.mustBeSound();
         }

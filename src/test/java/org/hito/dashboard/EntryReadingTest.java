@@ -68,7 +68,7 @@ class EntryReadingTest {
         LocaleContextHolder.setLocale(LANGUAGES.get(0));
         assertThat(reading.lines(entry("actor.contribution-received", Map.of("amount", 80000000, "moved", 30000000))))
                 .extracting(it -> it.label() + " " + it.after())
-                .containsExactly("Monto que llegó 30.000.000", "Prometido 80.000.000");
+                .containsExactly("Monto que llegó 30.000.000", "Comprometido 80.000.000");
     }
 
     /** Everybody reads it, and not only who opens what is for those who check the record. */

@@ -21,8 +21,8 @@ import org.springframework.test.web.servlet.MockMvc;
 @HitoTest
 class SealedFilesTest {
 
-    private static final String EQUAL = "Recalculada: igual";
-    private static final String DIFFERS = "Recalculada: distinta";
+    private static final String EQUAL = "Huella verificada";
+    private static final String DIFFERS = "La huella no coincide";
 
     @Autowired
     CreationScene scene;

@@ -245,7 +245,7 @@ class BeforeItBeganIT {
                 links(answer).forEach(ahead::add);
             } else if (!answer.contains("Esta página muestra lo de hoy")
                     && !answer.contains("Esto es siempre lo de hoy")
-                    && !answer.contains("Cifras del ")) {
+                    && !answer.contains("Cifras al ")) {
                 silent.add(path + ": " + answer.lines().limit(12).toList());
             }
         }

@@ -143,8 +143,8 @@ class ProjectMoneyTest extends ProjectJourney {
                         "project.spending-refused 1200 BEYOND_RELEASED",
                         "project.spending-refused 33 FUNDS_FROZEN",
                         "actor.contribution-receipt-refused 44 FUNDS_FROZEN");
-        assertThat(refused.get(1).path("summary").asString()).contains("1.200", "las compuertas han liberado");
-        assertThat(page("director", "/projects/" + id + "/history")).contains("el dinero del proyecto está congelado");
+        assertThat(refused.get(1).path("summary").asString()).contains("1.200", "saldo liberado en los pasos de etapa");
+        assertThat(page("director", "/projects/" + id + "/history")).contains("los recursos del proyecto están congelados");
     }
 
     @Test
@@ -248,7 +248,7 @@ class ProjectMoneyTest extends ProjectJourney {
                 "/api/contributions/" + given.path("id").asString() + "/withdraw",
                 Map.of("grounds", "Cambió de prioridades"));
         assertThat(withdrawn.status()).isEqualTo(409);
-        assertThat(withdrawn.body().path("detail").asString()).contains("ponen algo de su parte");
+        assertThat(withdrawn.body().path("detail").asString()).contains("requiere contrapartida de las empresas");
 
         JsonNode giver = given.path("organisation");
         correct(giver, "ACADEMIA");

@@ -101,7 +101,7 @@ class QuestionsOfTheMethodTest {
     @Test
     void whatSustainsItOverTime() {
         page(path + "/years/" + year)
-                .contains("Qué sostiene a la iniciativa", "El programa se quedó sin presupuesto", "Débil");
+                .contains("Factores de sostenibilidad", "El programa se quedó sin presupuesto", "Débil");
         page(path + "/years/" + (year + 1)).contains("Fortalecer");
     }
 
@@ -129,7 +129,7 @@ class QuestionsOfTheMethodTest {
     void howIsItEvaluatedAndIsTheYearOnCourse() {
         String exports = indicator("INITIATIVE", "Talleres que exportan");
 
-        page(path + "/years").contains("Plan", "Talleres que exportan", "En rumbo", "van en rumbo");
+        page(path + "/years").contains("Plan", "Talleres que exportan", "En meta", "van en meta");
         page("/indicators/" + exports).contains("Línea base", "Censo de talleres", "Final");
     }
 
@@ -155,7 +155,7 @@ class QuestionsOfTheMethodTest {
 
     @Test
     void howDoFirmsThatTookPartCompareAndHowFarDoesThatGo() {
-        String told = "No alcanza: hay datos de 0 que participaron y de 1 que no";
+        String told = "Datos insuficientes: hay datos de 0 que participaron y de 1 que no";
 
         page(path + "/years/" + year).contains("Ventas por taller", told);
         page(path + "/years/" + year + "/papers/2").contains("Informe al consejo", "Ventas por taller", told);

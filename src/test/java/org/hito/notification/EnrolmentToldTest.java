@@ -96,7 +96,7 @@ class EnrolmentToldTest {
                 .contains(
                         "La cadena ya está cubierta.",
                         "/initiatives/" + stage.initiative() + "/enrolments",
-                        "no participa en la iniciativa");
+                        "no aprobó la vinculación");
         assertThat(notices(professional))
                 .singleElement()
                 .asString()
@@ -111,8 +111,8 @@ class EnrolmentToldTest {
         decide("\"decision\":\"ENROL\"");
         rounds.round();
 
-        assertThat(door.to(professional)).extracting(Mail::subject).containsExactly("Takes part: " + firm);
-        assertThat(door.to(professional).get(0).plain()).contains("takes part in the initiative", "See the enrolments");
+        assertThat(door.to(professional)).extracting(Mail::subject).containsExactly("Enrolled: " + firm);
+        assertThat(door.to(professional).get(0).plain()).contains("The director has enrolled", "View enrolments");
         assertThat(notices(professional)).hasSize(1);
     }
 

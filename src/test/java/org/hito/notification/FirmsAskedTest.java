@@ -100,7 +100,7 @@ class FirmsAskedTest {
                 .contains("form-errors");
         Answer.of(mvc, 302, post(link).param("what", "Vender en Panamá").accept(HTML));
         assertThat(Answer.of(mvc, 200, get(link + "?told=true").accept(HTML)))
-                .contains("Gracias", "Contar otra necesidad");
+                .contains("Gracias", "Reportar otra necesidad");
         assertThat(JsonPath.<List<String>>read(send(200, get(needs), null), "$.items[*].source"))
                 .containsExactly("FIRM");
         assertThat(items(needs + "/questions")).isEmpty();
@@ -119,12 +119,12 @@ class FirmsAskedTest {
         clock.advance(Duration.ofDays(400));
 
         assertThat(Answer.of(mvc, 200, get(consent).accept(HTML)))
-                .contains("15 ene 2026", "Servicios para su empresa", "No me escriban más");
+                .contains("15 ene 2026", "Servicios para su empresa", "Dejar de recibir correos");
         Answer.of(mvc, 302, post(consent + "/stop").accept(HTML));
 
         assertThat(Answer.of(mvc, 200, get(consent).accept(HTML)))
                 .contains("Ya no le escribimos")
-                .doesNotContain("No me escriban más");
+                .doesNotContain("Dejar de recibir correos");
         assertThat(send(200, get("/api/actors/" + firm + "/contacts"), null)).doesNotContain("taller@ejemplo.org");
         Answer.of(mvc, 404, get("/consents/otra").accept(HTML));
     }
@@ -266,7 +266,7 @@ class FirmsAskedTest {
         reminders.remind();
         reminders.remind();
         link("caja@ejemplo.org");
-        assertThat(letters()).singleElement().extracting(Mail::plain).asString().contains("Se puede pagar hasta el");
+        assertThat(letters()).singleElement().extracting(Mail::plain).asString().contains("El plazo de pago vence el");
         assertThat(reminded(charge)).containsExactly("MAIL");
         assertThat(reminded(called)).containsExactly("CALL");
         assertThat(Answer.of(mvc, 200, get("/charges/" + charge).with(as.visitor(stage.director()))))
@@ -282,7 +282,7 @@ class FirmsAskedTest {
         clock.advance(Duration.ofDays(20));
         reminders.remind();
         link("caja@ejemplo.org");
-        assertThat(letters()).singleElement().extracting(Mail::plain).asString().contains("Se podía pagar hasta el");
+        assertThat(letters()).singleElement().extracting(Mail::plain).asString().contains("El plazo de pago venció el");
         assertThat(reminded(charge)).containsExactly("MAIL", "MAIL");
         assertThat(reminded(called)).as("somebody has the task to call").containsExactly("CALL");
     }

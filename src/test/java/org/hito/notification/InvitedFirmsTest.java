@@ -82,11 +82,11 @@ class InvitedFirmsTest {
         String link =
                 mail.substring(mail.indexOf("/firms/")).lines().findFirst().orElseThrow();
 
-        assertThat(Answer.of(mvc, 200, get(link).accept(HTML))).contains("¿Retira su autorización?");
+        assertThat(Answer.of(mvc, 200, get(link).accept(HTML))).contains("¿Desea retirar su autorización?");
         assertThat(Answer.of(mvc, 200, post(link + "/stop").accept(HTML))).contains("Volver a la invitación", link);
         assertThat(Answer.of(mvc, 200, get(link).accept(HTML)))
                 .contains("Feria textil")
-                .doesNotContain("No me escriban más");
+                .doesNotContain("Dejar de recibir correos");
         Answer.of(mvc, 302, post(link).param("coming", "YES").accept(HTML));
         assertThat(send(200, get(encounter + "/guests"), null)).contains("COMING");
 
@@ -101,7 +101,7 @@ class InvitedFirmsTest {
     @Test
     void a_task_to_call_says_who_gets_mail_when_it_is_read() {
         convened();
-        assertThat(task()).contains("Nadie de la empresa lo ha autorizado");
+        assertThat(task()).contains("Nadie de la empresa ha autorizado");
         agreed();
         assertThat(task()).contains("Ana Luz, que lo autorizó el 15 ene 2026").doesNotContain("Nadie de la empresa");
     }

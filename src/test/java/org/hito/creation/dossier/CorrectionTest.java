@@ -208,7 +208,7 @@ class CorrectionTest {
         scene.workUntil(stage, "record-commitments");
         scene.work(stage, data -> data.putArray("commitments").add(money(typed, 5_000_000)));
 
-        assertThat(told(typed, other)).singleElement().asString().contains(typed, other, "no se puede separar");
+        assertThat(told(typed, other)).singleElement().asString().contains(typed, other, "No se puede deshacer");
         assertThat(told(typed, "Una que nadie conoce " + UUID.randomUUID()))
                 .as("called by its right name")
                 .isEmpty();

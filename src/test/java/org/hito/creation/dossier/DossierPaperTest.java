@@ -54,10 +54,10 @@ class DossierPaperTest {
         String words = Paper.text(paper);
         assertThat(words)
                 .contains("Expediente · I. Movilización", "Formular la hipótesis", "Texto verosímil")
-                .contains("Comprobación Recalculada: igual", "Viabilidad del entorno");
+                .contains("Comprobación Huella verificada", "Viabilidad del entorno");
         assertThat(Paper.tight(words)).contains(hash(stage, Phase.MOBILISATION));
         assertThat(print(200, stage.director(), path + ".pdf", "es")).isEqualTo(paper);
-        assertThat(Paper.text(print(200, chair, path + ".pdf", "en"))).contains("Dossier", "Recomputed: equal");
+        assertThat(Paper.text(print(200, chair, path + ".pdf", "en"))).contains("Dossier", "Fingerprint verified");
         print(404, chair, path + ".pdf?phase=MOBILISATION&round=2", "es");
         print(404, chair, path + ".pdf?phase=STRATEGY", "es");
         print(400, chair, path + ".pdf?phase=SOMETHING", "es");

@@ -270,12 +270,12 @@ class CreationWebTest {
         scene.workUntilNothingWaits(stage);
         String submitted =
                 page(200, get(path + "/dossier?phase=MOBILISATION&round=1").cookie(as.cookie(chair)));
-        assertThat(submitted).contains("Recalculada: igual", "data-chart=\"radar\"", "Viabilidad del entorno");
+        assertThat(submitted).contains("Huella verificada", "data-chart=\"radar\"", "Viabilidad del entorno");
         assertThat(page(
                         200,
                         get(path + "/dossier/print?phase=MOBILISATION&round=1&lang=en")
                                 .cookie(as.cookie(chair))))
-                .contains("Recomputed: equal");
+                .contains("Fingerprint verified");
         String export = api(200, chair, get("/api" + path + "/dossier"), null);
         assertThat(JsonPath.<List<String>>read(export, "$.dossiers[0].sections[*].form"))
                 .contains("register-initiative", "assess-environment", "submit-milestone");

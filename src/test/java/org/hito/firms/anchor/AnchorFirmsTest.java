@@ -50,7 +50,7 @@ class AnchorFirmsTest {
 
         assertThat(send(422, stage, post(all), pulls(anchor))).contains("\"field\":\"pulls\"");
         assertThat(send(422, stage, post(all), pulls(anchor, row(anchor, 1))))
-                .contains("\"field\":\"pulls[0].firm\"", "no se jala a sí misma");
+                .contains("\"field\":\"pulls[0].firm\"", "no puede encadenarse consigo misma");
         String made = send(201, stage, post(all), pulls(anchor, row(supplier, 900)));
         String path = "/api/anchors/" + JsonPath.read(made, "$.id");
 

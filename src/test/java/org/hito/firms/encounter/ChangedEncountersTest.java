@@ -97,7 +97,7 @@ class ChangedEncountersTest extends HonestActs {
                 .isEqualTo("Plaza Mayor");
         assertThat(JsonPath.<String>read(changes, "$.items[0].grounds")).isEqualTo("No había salón");
         assertThat(send(409, post(path + "/changes"), change(today.plusDays(3), "Puerta de Oro", "Lo mismo otra vez")))
-                .contains("Así estaba ya");
+                .contains("No hay cambios");
 
         assertThat(calls()).singleElement().satisfies(it -> {
             assertThat(it.about()).contains("Telares", "Feria textil");
@@ -136,9 +136,9 @@ class ChangedEncountersTest extends HonestActs {
 
         assertThat(calls()).singleElement().satisfies(call -> assertThat(Answer.of(
                         mvc, 200, get("/tasks/" + call.id()).accept("text/html").with(as.visitor(stage.director()))))
-                .contains("no se le espera")
+                .contains("quedó anulada")
                 .doesNotContain("name=\"coming\""));
-        assertThat(send(409, post(path + "/answers"), off)).contains("ninguna empresa");
+        assertThat(send(409, post(path + "/answers"), off)).contains("No hay empresas con respuesta pendiente");
     }
 
     @Test
@@ -176,10 +176,10 @@ class ChangedEncountersTest extends HonestActs {
         String path = convened(today);
         assertThat(page(path)).contains("En curso", "/call-off");
         send(200, post(path + "/guests"), "{\"marks\":[{\"firm\":\"" + maker + "\"}]}");
-        assertThat(send(409, post(path + "/call-off"), CALLED_OFF)).contains("En la puerta se marcó a Telares");
+        assertThat(send(409, post(path + "/call-off"), CALLED_OFF)).contains("Se registró la asistencia de Telares");
         clock.moveTo(calendar.startOf(today.plusDays(1)));
         assertThat(page(path)).contains("Ya pasó").doesNotContain("Por venir", "/call-off");
-        assertThat(send(409, post(path + "/call-off"), CALLED_OFF)).contains("Este encuentro empezó el");
+        assertThat(send(409, post(path + "/call-off"), CALLED_OFF)).contains("Este evento empezó el");
     }
 
     @Test
@@ -209,7 +209,7 @@ class ChangedEncountersTest extends HonestActs {
     void nothingIsRecordedOfADayThatHasNotCome() {
         String path = convened(today.plusDays(20));
         String mark = "{\"marks\":[{\"firm\":\"" + maker + "\"}]}";
-        assertThat(send(409, post(path + "/guests"), mark)).contains("Este encuentro empieza el");
+        assertThat(send(409, post(path + "/guests"), mark)).contains("Este evento empieza el");
         send(200, post(path + "/guests"), "{\"marks\":[]}");
         send(409, post(path + "/deals"), deal("900", today));
     }
@@ -226,7 +226,7 @@ class ChangedEncountersTest extends HonestActs {
         scene.workOn(stage, "plan-meetings");
         String conclusion = "/api/tasks/" + task("conclude-encounter").id() + "/complete";
         assertThat(send(422, post(conclusion), "{\"data\":{\"held\":\"NO\",\"summary\":\"No se hizo\"}}"))
-                .contains("En la puerta se marcó a Telares", "Hay ventas de Telares");
+                .contains("Se registró la asistencia de Telares", "Hay ventas de Telares");
 
         String corrected = deal("900", today)
                 .replace("{\"seller\"", "{\"action\":\"CORRECT\",\"grounds\":\"Sobraba un cero\",\"seller\"");

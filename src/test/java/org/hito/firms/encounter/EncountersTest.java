@@ -118,7 +118,7 @@ class EncountersTest extends HonestActs {
                 .actor()
                 .name();
         assertThat(send(422, post(path + "/deals"), deal("1", "COP", today).replace("Casa Panamá", itself)))
-                .contains("\"field\":\"buyer\"", "la misma empresa a los dos lados");
+                .contains("\"field\":\"buyer\"", "Las dos partes son la misma empresa");
         send(201, post(path + "/deals"), deal("2500000", "COP", today));
         send(201, post(path + "/deals"), deal("900", "USD", today));
         assertThat(send(422, post(path + "/deals"), deal("0", "USD", "2199-01-01")))

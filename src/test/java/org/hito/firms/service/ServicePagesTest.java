@@ -65,7 +65,7 @@ class ServicePagesTest {
         String choose = page(200, get("/services/" + id + "/deliver?q=" + name.substring(6)), director);
         assertThat(choose).contains("¿A qué empresa se prestó?", name, "/services/" + id + "/deliver?firm=" + firm);
         assertThat(page(200, get("/services/" + id + "/deliver?q=nadaparecido"), director))
-                .contains("Ninguna empresa se llama así");
+                .contains("Ninguna empresa coincide");
         String form = page(200, get("/services/" + id + "/deliver?firm=" + firm), director);
         assertThat(firms(form)).contains(name).containsOnlyOnce("value=\"" + firm);
         assertThat(firms(form).split("<option"))

@@ -66,7 +66,7 @@ class ActionLinksTest {
         assertThat(page(422, post(page).param("progress", "10"), stage))
                 .contains("falta la línea base de «Talleres en red»", "/results/new");
         String results = "/initiatives/" + stage.initiative() + "/results";
-        assertThat(page(200, get(results), stage)).contains("El plan los nombra", "Talleres en red");
+        assertThat(page(200, get(results), stage)).contains("Indicadores del plan sin definir", "Talleres en red");
         assertThat(page(200, get(results + "/new").param("name", "Talleres en red (talleres)"), stage))
                 .contains("value=\"Talleres en red (talleres)\"", "value=\"talleres\"");
         page(302, post(page).param("progress", "0").param("note", "Hay local"), stage);
@@ -77,18 +77,18 @@ class ActionLinksTest {
                 .singleElement()
                 .satisfies(it -> assertThat(it.value()).isEqualByComparingTo("4"))
                 .extracting(StartingPoint::source)
-                .isEqualTo("Plan del año 2031");
+                .isEqualTo("Plan anual 2031");
 
         measured(stage, "Talleres en red");
         page(302, post(page).param("progress", "10"), stage);
         assertThat(points.of(network.id())).extracting(StartingPoint::source).containsExactly("Censo");
-        assertThat(page(200, get(page), stage)).contains("partió de 7");
+        assertThat(page(200, get(page), stage)).contains("»: 7");
 
         jdbc.sql("UPDATE operation_year SET status = 'REPORTED' WHERE initiative = ?")
                 .param(stage.initiative())
                 .update();
         assertThat(page(200, get(page), stage))
-                .contains("El informe del año 2031 ya está ante el consejo", "Crear la red")
+                .contains("El informe del año 2031 ya se presentó al consejo", "Crear la red")
                 .doesNotContain("Guardar el avance");
     }
 
@@ -132,7 +132,7 @@ class ActionLinksTest {
                 200,
                 get("/api/initiatives/" + stage.initiative() + "/history?limit=200")
                         .with(as.person(stage.director())));
-        assertThat(history).contains("Ana Ruiz, con su enlace, contó cómo va «Hacer el estudio»: 40 %.");
+        assertThat(history).contains("Ana Ruiz reportó con su enlace el avance de «Hacer el estudio»: 40 %.");
 
         Answer.of(mvc, 204, delete(api + "/link").with(as.person(stage.director())));
         Answer.of(mvc, 404, post(link).param("progress", "50").accept("text/html"));

@@ -51,7 +51,7 @@ class FundingPagesTest {
         assertThat(page(422, record("Alcaldía", ""))).contains("Alcaldía");
         page(302, record("Alcaldía", "1500000"));
         Contribution made = contributions.of(stage.initiative()).get(0);
-        assertThat(page(200, get(path("")))).contains("Alcaldía", "1.500.000 COP", "Prometido");
+        assertThat(page(200, get(path("")))).contains("Alcaldía", "1.500.000 COP", "Comprometido");
 
         MockMultipartFile receipt = new MockMultipartFile(
                 "evidence",
@@ -67,8 +67,8 @@ class FundingPagesTest {
                         .param("concept", "Primer desembolso")
                         .param("_action", "complete"));
         assertThat(page(200, get("/contributions/" + made.id())))
-                .contains("Primer desembolso", "recibo.pdf", "500.000 COP", "Anotar un gasto")
-                .doesNotContain("Este aporte no llegará");
+                .contains("Primer desembolso", "recibo.pdf", "500.000 COP", "Registrar un gasto")
+                .doesNotContain("Retirar este aporte");
 
         String refused = page(
                 409,
@@ -88,7 +88,7 @@ class FundingPagesTest {
         for (String path : List.of(path(""), "/contributions/" + made)) {
             assertThat(page(200, get(path), chair))
                     .contains("Alcaldía")
-                    .doesNotContain("Registrar un aporte", "Anotar lo recibido", "Este aporte no llegará");
+                    .doesNotContain("Registrar un aporte", "Registrar un ingreso", "Retirar este aporte");
         }
         page(403, get(path("/new")), chair);
         page(403, post("/contributions/" + made + "/withdraw").param("grounds", "No me toca"), chair);

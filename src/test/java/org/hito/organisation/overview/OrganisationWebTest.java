@@ -110,7 +110,7 @@ class OrganisationWebTest {
         String asked = page(200, cordeleria("complete"));
 
         assertThat(asked)
-                .contains("Ya está registrada «Cordelerías del Aburrá Ltda»", "/actors/" + first, "Es otra: guardarla")
+                .contains("Ya está registrada «Cordelerías del Aburrá Ltda»", "/actors/" + first, "Guardar como otra organización")
                 .contains("value=\"Cordelería del Aburrá\"");
         assertThat(found("director", "cordeleria")).containsExactly(first);
         String[] read = Pattern.compile("name=\"_warned\" value=\"([^\"]+)\"")
@@ -149,7 +149,7 @@ class OrganisationWebTest {
                         "Elija una opción",
                         taxId.toString(),
                         "Ya está registrada «Rehabilitación del Sur»",
-                        "Es otra: guardarla");
+                        "Guardar como otra organización");
         assertThat(again).contains("Elija una opción", "Ese NIT ya es de «Rehabilitación del Sur»");
     }
 

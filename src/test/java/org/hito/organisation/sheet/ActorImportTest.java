@@ -258,7 +258,7 @@ class ActorImportTest {
                 .startsWith("Telares " + mark, "Gremio", "quizá")
                 .last()
                 .asString()
-                .contains("Tipo: Esa palabra no se conoce", "Academia e investigación", "Constituida: "));
+                .contains("Tipo: Valor no admitido", "Academia e investigación", "Constituida: "));
         send(404, "professional", get("/api/actor-imports/" + id + "/to-mend.xlsx"), null);
         String again = bring("director", "to-mend.xlsx", toMend);
         assertThat(JsonPath.<List<String>>read(again, "$.unused")).isEmpty();
@@ -402,7 +402,7 @@ class ActorImportTest {
                 assertThat(JsonPath.<Integer>read(read, "$.good")).isZero();
                 String id = JsonPath.read(read, "$.id");
                 assertThat(Answer.of(mvc, 200, get("/actors/imports/" + id).with(as.visitor("professional"))))
-                        .contains("El registro ya dice lo mismo que el archivo");
+                        .contains("El archivo coincide con el registro");
                 send(409, "professional", post("/api/actor-imports/" + id + "/confirm"), null);
             }
         }

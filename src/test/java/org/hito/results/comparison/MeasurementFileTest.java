@@ -83,7 +83,7 @@ class MeasurementFileTest {
                 .contains(
                         "Reemplaza el valor de esa fecha: 1.300",
                         "El registro no tiene una empresa con ese nombre",
-                        "2099-12-31 todavía no llega");
+                        "2099-12-31 es una fecha futura");
     }
 
     @Test
@@ -168,7 +168,7 @@ class MeasurementFileTest {
                         .with(as.visitor(adviser))
                         .accept("text/html"));
         assertThat(page)
-                .contains("La mediana es 39 en las que participaron y 99,5 en las demás", "Solo orienta", "muy pocas")
+                .contains("La mediana es 39 en las que participaron y 99,5 en las demás", "Comparación indicativa", "muy pocas")
                 .contains("no prueba que la iniciativa")
                 .doesNotContain("Telares ");
     }

@@ -90,9 +90,9 @@ class IndicatorWebTest {
         assertThat(page(200, get("/indicators/" + id), director)).doesNotContain(">55<");
         page(422, defined(results, director).param("known", "NO"), director);
         String page = page(200, get("/indicators/" + id), director);
-        assertThat(page).contains("En rumbo", "<polyline", "evidencia.pdf", "Firmas certificadas");
+        assertThat(page).contains("En meta", "<polyline", "evidencia.pdf", "Firmas certificadas");
         assertThat(page(200, get(results), director))
-                .contains("1 de 1 indicadores", "Todavía no se mide nada del cluster");
+                .contains("1 de 1 indicadores", "Todavía no hay indicadores del cluster");
         assertThat(scene.trail(stage))
                 .contains(
                         "results.indicator-defined",
@@ -118,7 +118,7 @@ class IndicatorWebTest {
         assertThat(JsonPath.<Integer>read(asked, "$.baseline.value")).isEqualTo(10);
         assertThat(JsonPath.<List<String>>read(asked, "$.may")).doesNotContain("change");
         api(409, change(id, TODAY, 5), director);
-        assertThat(page(200, get("/indicators/" + id), director)).contains("El consejo decide", "/rounds/");
+        assertThat(page(200, get("/indicators/" + id), director)).contains("está en estudio del consejo", "/rounds/");
 
         scene.council(stage, Vote.APPROVE);
 

@@ -28,14 +28,14 @@ class BallotInWordsTest {
     private final VoteOnMilestoneHandler votes = new VoteOnMilestoneHandler(
             mock(CastBallot.class),
             MINUTES::equals,
-            List.of(item -> item.equals(REPORT) ? Map.of(Vote.REJECT, "Rechazar: cerrar la iniciativa") : Map.of()),
+            List.of(item -> item.equals(REPORT) ? Map.of(Vote.REJECT, "Rechazar: la iniciativa inicia su cierre") : Map.of()),
             mock(CommunityCalendar.class));
 
     @Test
     void an_answer_says_what_it_leads_to_and_keeps_its_value() throws IOException {
         assertThat(options(REPORT))
                 .hasSize(Vote.values().length)
-                .contains(new FormOption("REJECT", "Rechazar: cerrar la iniciativa"))
+                .contains(new FormOption("REJECT", "Rechazar: la iniciativa inicia su cierre"))
                 .contains(new FormOption("APPROVE", "Aprobar"));
         assertThat(options(UUID.randomUUID())).contains(new FormOption("REJECT", "Rechazar"));
         assertThat(options(MINUTES)).hasSize(PlainAnswers.PLAIN.size());

@@ -102,9 +102,9 @@ class CloseInOrderTest {
                 .contains("Lo sigue " + LIBRARY)
                 .doesNotContain("Por confirmar", "En plazo");
         assertThat(page(path + "/funding", stage))
-                .contains("Lo que no se gastó", "Volvió a quien lo aportó; responde " + LIBRARY, "Lo sigue " + LIBRARY);
-        assertThat(page(path, stage)).contains("La dirigió").doesNotContain("Falta decir", "resolvió cerrarla");
-        assertThat(page(path + "/agreement", stage)).contains("No se escribió un acuerdo");
+                .contains("Saldo sin ejecutar", "Se devolvió al aportante; responde " + LIBRARY, "Lo sigue " + LIBRARY);
+        assertThat(page(path, stage)).contains("La dirigió").doesNotContain("Falta verificar", "resolvió cerrarla");
+        assertThat(page(path + "/agreement", stage)).contains("No se redactó un acuerdo");
         assertThat(participants(stage)).isEqualTo(actors);
     }
 
