@@ -97,7 +97,7 @@ class CouncilInBrowserIT {
         }
 
         try (Visitor secretary = Visitor.withSession(port, Screen.PHONE, as.session("secretary"))) {
-            secretary.open("/").press("main a:text-is('Call again')");
+            secretary.open("/").press("main a:text-is('Call a new round')");
             secretary.page.locator("input[name=situation]").first().check();
             secretary.page.fill("textarea[name=grounds]", "Dos entidades nombraron nuevos representantes.");
             secretary.mustBeSound();

@@ -150,7 +150,7 @@ class QuestionsOfTheMethodTest {
                         .with(as.person(stage.director())));
 
         page(path + "/results").contains("hasta resultados finales");
-        page(path + "/years/" + (year + 1)).contains("Qué se evalúa", "La red de compras", "El empleo formal");
+        page(path + "/years/" + (year + 1)).contains("Diseño de la evaluación", "La red de compras", "El empleo formal");
     }
 
     @Test
@@ -238,7 +238,7 @@ class QuestionsOfTheMethodTest {
     @Test
     void whatGoodDoesItDo() {
         page(path + "/years/" + year)
-                .contains("Qué cambió para las empresas", "Doce talleres venden por primera vez fuera");
+                .contains("Resultados para las empresas", "Doce talleres venden por primera vez fuera");
     }
 
     private void firmMeasured() {

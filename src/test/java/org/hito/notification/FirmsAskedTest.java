@@ -93,7 +93,7 @@ class FirmsAskedTest {
         send(409, post(needs + "/questions"), asked(firm));
         String link = link("gerencia@ejemplo.org");
         String shown = Answer.of(mvc, 200, get(link).accept(HTML));
-        assertThat(shown).contains("¿Qué necesita, o qué frena a la empresa?").doesNotContain("¿Qué empresa?");
+        assertThat(shown).contains("¿Qué necesita, o qué frena a la empresa?").doesNotContain(">Empresa<");
         assertThat(items(needs)).isEmpty();
 
         assertThat(Answer.of(mvc, 422, post(link).param("what", "").accept(HTML)))

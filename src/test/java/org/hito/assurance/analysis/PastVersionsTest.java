@@ -109,7 +109,7 @@ class PastVersionsTest {
                         tuple("conditions.due", List.of(List.of("Aprobar con condiciones"))));
         UUID anybody = scene.person("anybody", null);
         assertThat(page(anybody, "/versions?of=vote-on-milestone:1"))
-                .contains("Solo con «Aprobar con condiciones»", "Necesarias para todo voto que no sea aprobar");
+                .contains("Solo con «Aprobar con condiciones»", "Obligatorias para todo voto que no sea aprobar");
         assertThat(page(anybody, "/versions?of=link-beneficiaries:1")).contains("Solo en algunos casos");
     }
 
@@ -119,16 +119,16 @@ class PastVersionsTest {
         deploy("bpmn/council/tested-model.bpmn", first);
         deploy(
                 "bpmn/council/tested-model.bpmn",
-                first.replace("Hacer lo acordado", "Cumplir lo acordado")
+                first.replace("Cumplir el compromiso", "Cumplir lo acordado")
                         .replace("candidateGroups=\"owner\"", "candidateGroups=\"director\""));
 
         assertThat(versions.show("tested-model:2", null).changes())
                 .extracting(Change::kind, Change::before, Change::after)
                 .containsExactly(
-                        tuple(Kind.RENAMED, "Hacer lo acordado", "Cumplir lo acordado"),
+                        tuple(Kind.RENAMED, "Cumplir el compromiso", "Cumplir lo acordado"),
                         tuple(Kind.GIVEN, "responsable", "dirección"));
         UUID anybody = scene.person("anybody", null);
-        assertThat(page(anybody, "/models/tested-model?version=1")).contains("Hacer lo acordado");
+        assertThat(page(anybody, "/models/tested-model?version=1")).contains("Cumplir el compromiso");
         assertThat(page(anybody, "/versions?of=tested-model:2"))
                 .contains("data-note=\"UserTask_ReportAgreedTask\"", "Cumplir lo acordado");
     }

@@ -162,7 +162,7 @@ class ChangedEncountersTest extends HonestActs {
         String path = convened(today.plusDays(20));
         scene.workOn(
                 stage, "answer-invitation", data -> data.put("reached", "YES").put("coming", "YES"));
-        assertThat(page(path)).contains("/call-off", "Por venir");
+        assertThat(page(path)).contains("/call-off", "Programado");
         send(422, post(path + "/call-off"), "{\"data\":{\"grounds\":\"No\"}}");
         assertThat(JsonPath.<String>read(send(200, post(path + "/call-off"), CALLED_OFF), "$.status"))
                 .isEqualTo("CALLED_OFF");
@@ -178,7 +178,7 @@ class ChangedEncountersTest extends HonestActs {
         send(200, post(path + "/guests"), "{\"marks\":[{\"firm\":\"" + maker + "\"}]}");
         assertThat(send(409, post(path + "/call-off"), CALLED_OFF)).contains("Se registró la asistencia de Telares");
         clock.moveTo(calendar.startOf(today.plusDays(1)));
-        assertThat(page(path)).contains("Ya pasó").doesNotContain("Por venir", "/call-off");
+        assertThat(page(path)).contains("Fecha cumplida").doesNotContain("Programado", "/call-off");
         assertThat(send(409, post(path + "/call-off"), CALLED_OFF)).contains("Este evento empezó el");
     }
 

@@ -86,7 +86,7 @@ class ServicePagesTest {
                 post("/services/" + id + "/overrides").param("firm", firm).param("grounds", "Cambió de dueño"),
                 director);
         assertThat(page(200, get("/services/" + id), director))
-                .contains("Firma", "Ante el consejo", "Cambió de dueño", "Dejar de ofrecerlo");
+                .contains("Firma", "En revisión del consejo", "Cambió de dueño", "Dejar de ofrecerlo");
         assertThat(page(200, get("/services?line=TRAINING&charging=FREE"), director))
                 .contains("Curso de costos");
         assertThat(page(200, get("/services/" + id), scene.chair(stage)))

@@ -77,7 +77,7 @@ class ActionLinksTest {
                 .singleElement()
                 .satisfies(it -> assertThat(it.value()).isEqualByComparingTo("4"))
                 .extracting(StartingPoint::source)
-                .isEqualTo("Plan anual 2031");
+                .isEqualTo("Plan del año 2031");
 
         measured(stage, "Talleres en red");
         page(302, post(page).param("progress", "10"), stage);
