@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.hito.command.Commands;
 import org.hito.command.SentAct;
 import org.hito.command.Target;
@@ -99,6 +100,31 @@ class MilestoneDatesTest {
                 get("/initiatives/" + stage.initiative() + "/plan?longer=true").with(as.visitor(stage.director())));
 
         assertThat(page).contains("previsto para el 1 oct 2031", "+15").doesNotContain("previsto para el 22 oct 2031");
+    }
+
+    @Test
+    void a_simulation_takes_any_number_of_days_and_shows_the_existing_delay_apart() {
+        Stage stage = scene.registered();
+
+        for (int days : List.of(1, 7, 400)) {
+            String page = simulated(stage, String.valueOf(days));
+            assertThat(figure(page, "added")).isEqualTo(days);
+            assertThat(figure(page, "total")).isEqualTo(figure(page, "existing") + days);
+        }
+        for (String wrong : List.of("", "-3", "1,5", "99999999999")) {
+            assertThat(simulated(stage, wrong)).contains("plan-days-error").doesNotContain("delay-added");
+        }
+    }
+
+    private String simulated(Stage stage, String days) {
+        return Answer.of(mvc, 200, get("/initiatives/" + stage.initiative() + "/plan").param("days", days).with(as.visitor(stage.director())));
+    }
+
+    private static int figure(String page, String name) {
+        return Pattern.compile("id=\"delay-" + name + "\">([^<]+)").matcher(page).results()
+                .map(it -> Integer.parseInt(it.group(1)))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test

@@ -4,7 +4,9 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.command.Commands;
 import org.hito.command.NotACommand;
@@ -12,11 +14,13 @@ import org.hito.command.Target;
 import org.hito.creation.phase.ReplanMilestone;
 import org.hito.creation.phase.SentPlan;
 import org.hito.form.FormInvalid;
+import org.hito.initiative.DelaySplit;
 import org.hito.initiative.ExpectedDay;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.InitiativeStatus;
+import org.hito.initiative.MilestonePlan;
 import org.hito.initiative.Phase;
 import org.hito.initiative.PlanInSight;
 import org.hito.platform.CommunityCalendar;
@@ -38,7 +42,8 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @Controller
 class PlanPages {
 
-    private static final int THREE_WEEKS = 15;
+    private static final String THREE_WEEKS = "15";
+    private static final Pattern DAYS = Pattern.compile("\\+?[0-9]{1,4}");
     private static final SentPlan NOTHING = new SentPlan(null, null, null, true, null);
 
     private final InitiativeAccess access;
@@ -69,21 +74,41 @@ class PlanPages {
         this.replan = replan;
     }
 
-    /** @param longer shows at once what moves if the running phase takes three weeks more */
+    /**
+     * @param added previews what moves if the running phase takes this many working days more
+     * @param longer the same for three weeks, for existing links
+     */
     @TodayOnly
     @GetMapping("/initiatives/{id}/plan")
-    String form(@PathVariable String id, @RequestParam(defaultValue = "false") boolean longer, Model model) {
+    String form(
+            @PathVariable String id,
+            @RequestParam(name = "days", required = false) @Nullable String added,
+            @RequestParam(defaultValue = "false") boolean longer,
+            Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
-        Phase phase = initiative.phase();
-        if (!longer || phase == null) {
-            return show(Ids.ofInitiative(id), NOTHING, model);
+        Phase phase = openPhase(initiative);
+        if (phase == null || (added == null && !longer)) {
+            return show(initiative.id(), NOTHING, model);
         }
-        LocalDate planned = initiative.milestone(phase).planned();
-        LocalDate from = from(initiative, planned);
-        model.addAttribute("longer", true);
-        model.addAttribute("counted", from.equals(planned) ? null : from);
-        String later = days.plus(from, THREE_WEEKS).toString();
-        return preview(id, new SentPlan(phase.name(), later, null, true, null), model);
+        String typed = added == null ? THREE_WEEKS : added.strip();
+        model.addAttribute("days", typed);
+        if (!DAYS.matcher(typed).matches()) {
+            model.addAttribute("daysInvalid", true);
+            return show(initiative.id(), NOTHING, model);
+        }
+        LocalDate later = days.plus(from(initiative, initiative.milestone(phase).planned()), Integer.parseInt(typed));
+        return preview(id, new SentPlan(phase.name(), later.toString(), null, true, null), model);
+    }
+
+    /** The running phase, unless its milestone is approved already. */
+    private static @Nullable Phase openPhase(Initiative initiative) {
+        Phase phase = initiative.phase();
+        return phase == null || initiative.milestone(phase).status().approved() ? null : phase;
+    }
+
+    private Optional<DelaySplit> split(Initiative initiative, MilestonePlan.Move move) {
+        LocalDate earliest = move.phase() == initiative.phase() ? from(initiative, move.from()) : calendar.today();
+        return DelaySplit.of(move.from(), earliest, move.to(), days);
     }
 
     /** The planned day, or the one that is expected today where that is later; never one that has passed. */
@@ -131,9 +156,10 @@ class PlanPages {
     private String preview(String id, SentPlan sent, Model model) {
         model.addAttribute("previewing", true);
         try {
-            model.addAttribute(
-                    "moves",
-                    PlanPreview.of(replan.preview(Ids.ofInitiative(id), sent)).moves());
+            Initiative initiative = access.visible(Ids.ofInitiative(id));
+            List<MilestonePlan.Move> moves = replan.preview(initiative.id(), sent);
+            model.addAttribute("moves", PlanPreview.of(moves).moves());
+            moves.stream().findFirst().flatMap(it -> split(initiative, it)).ifPresent(it -> model.addAttribute("split", it));
         } catch (FormInvalid invalid) {
             return refused(id, sent, invalid, model);
         }
@@ -157,6 +183,7 @@ class PlanPages {
                                 .filter(it -> it.reached() == null)
                                 .toList());
         model.addAttribute("sent", sent);
+        model.addAttribute("running", openPhase(initiative));
         model.addAttribute("today", calendar.today());
         if (!model.containsAttribute("errors")) {
             model.addAttribute("errors", List.<InvalidData.Error>of());

@@ -8,6 +8,7 @@ import org.hito.command.Commands;
 import org.hito.command.NotACommand;
 import org.hito.command.Target;
 import org.hito.form.FormInvalid;
+import org.hito.initiative.DelaySplit;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.ActionAccess;
@@ -18,10 +19,12 @@ import org.hito.operation.year.SentProgress;
 import org.hito.operation.year.TellAction;
 import org.hito.operation.year.WaitingActions;
 import org.hito.operation.year.Year;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.InvalidData;
 import org.hito.platform.ProblemException;
 import org.hito.platform.StateMoved;
+import org.hito.platform.WorkingDays;
 import org.hito.results.start.StartingPoints;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -49,6 +52,8 @@ class ActionPages {
     private final InitiativeFrames frames;
     private final ActionAccess access;
     private final Commands commands;
+    private final CommunityCalendar calendar;
+    private final WorkingDays days;
 
     ActionPages(
             TellAction tell,
@@ -58,7 +63,9 @@ class ActionPages {
             ActionLinks links,
             InitiativeFrames frames,
             ActionAccess access,
-            Commands commands) {
+            Commands commands,
+            CommunityCalendar calendar,
+            WorkingDays days) {
         this.tell = tell;
         this.start = start;
         this.waiting = waiting;
@@ -67,6 +74,8 @@ class ActionPages {
         this.frames = frames;
         this.access = access;
         this.commands = commands;
+        this.calendar = calendar;
+        this.days = days;
     }
 
     /** The action that the path names. */
@@ -143,8 +152,12 @@ class ActionPages {
         PlannedAction subject = find(place);
         model.addAttribute("previewing", true);
         try {
-            model.addAttribute(
-                    "moves", ActionPreview.of(tell.preview(subject, sent)).moves());
+            List<ActionPreview.MovedAction> moves = ActionPreview.of(tell.preview(subject, sent)).moves();
+            model.addAttribute("moves", moves);
+            moves.stream()
+                    .findFirst()
+                    .flatMap(it -> DelaySplit.of(it.from(), calendar.today(), it.to(), days))
+                    .ifPresent(it -> model.addAttribute("split", it));
         } catch (FormInvalid invalid) {
             model.addAttribute("errors", invalid.errors());
         }

@@ -1,0 +1,37 @@
+package org.hito.initiative;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Clock;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CommunityProfile;
+import org.hito.platform.WorkingDays;
+import org.junit.jupiter.api.Test;
+
+class DelaySplitTest {
+
+    /** A Monday in a month without holidays. */
+    private static final LocalDate PLANNED = LocalDate.of(2031, 2, 3);
+
+    private final WorkingDays days = new WorkingDays(
+            new CommunityCalendar(new CommunityProfile("Prueba", ZoneId.of("America/Bogota")), Clock.systemUTC()));
+
+    @Test
+    void theExistingDelayIsNotCountedAsAdded() {
+        assertThat(DelaySplit.of(PLANNED, PLANNED.plusWeeks(2), PLANNED.plusWeeks(3), days))
+                .contains(new DelaySplit(10, 5, PLANNED.plusWeeks(2)));
+    }
+
+    @Test
+    void workThatIsOnTimeHasNoExistingDelay() {
+        assertThat(DelaySplit.of(PLANNED, PLANNED.minusWeeks(1), PLANNED.plusWeeks(3), days))
+                .contains(new DelaySplit(0, 15, PLANNED));
+    }
+
+    @Test
+    void aDateBeforeTheExpectedOneAddsNothing() {
+        assertThat(DelaySplit.of(PLANNED, PLANNED.plusWeeks(2), PLANNED.plusWeeks(1), days)).isEmpty();
+    }
+}
