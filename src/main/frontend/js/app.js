@@ -6,6 +6,7 @@ import "./autosave.js";
 import "./busy.js";
 import "./confirm.js";
 import "./frame.js";
+import "./grid.js";
 import "./names.js";
 import "./passkey.js";
 import "./pictures.js";

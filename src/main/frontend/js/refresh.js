@@ -25,10 +25,11 @@ document.addEventListener("submit", async (event) => {
   const form = event.target;
   const button = event.submitter;
   const fields = form.querySelector("#form-fields");
-  if (event.defaultPrevented || plain.delete(form) || !fields || button?.name !== "_action" || !/^(add|remove|detach):/.test(button.value)) {
+  if (event.defaultPrevented || plain.delete(form) || !fields || button?.name !== "_action" || !/^(add|remove|detach|import):/.test(button.value)) {
     return;
   }
   event.preventDefault();
+  running++; // a pending refresh refers to the old row numbers
   const act = button.value;
   const data = new FormData(form, button);
   const answer = await fetch(form.action, {
@@ -48,7 +49,7 @@ document.addEventListener("submit", async (event) => {
     fresh.querySelector(`#${opened.id}`)?.setAttribute("open", "");
   }
   const since = typedSince(form, data, act);
-  const hand = inHand(fields, act);
+  const hand = act.startsWith("import:") ? undefined : inHand(fields, act);
   fields.replaceWith(document.importNode(fresh, true));
   for (const [name, values] of since) {
     fill(form, name, values);
@@ -123,7 +124,7 @@ function settle(form, act, rows) {
   const place = act.startsWith("add:") && added
     ? added.querySelector("input:not([type=hidden]), select, textarea")
     : form.querySelector(`[name="_shown"][value="${CSS.escape(act.split(":")[1].replace(/\[\d+\]$/, ""))}"]`)?.closest("fieldset, .hf-field");
-  place?.focus({ preventScroll: !act.startsWith("add:") });
+  place?.focus({ preventScroll: !/^(add|import):/.test(act) });
 }
 
 /** A field decides if it, or a list of names somewhere in the form, says so; a row's field is named without its row. */
@@ -141,6 +142,12 @@ const put = new WeakMap();
 function swapParts(form, page) {
   const focused = document.activeElement?.id;
   swapWithin(form, form, page);
+  for (const part of form.querySelectorAll("[data-live][id]")) {
+    const fresh = page.getElementById(part.id);
+    if (fresh && fresh.textContent !== part.textContent) {
+      part.replaceChildren(...fresh.childNodes);
+    }
+  }
   if (focused && document.activeElement?.id !== focused) {
     document.getElementById(focused)?.focus();
   }

@@ -103,6 +103,13 @@ public record FormField(
                 .toList();
     }
 
+    /** The fields of one level of the data, including those in groups without a key. */
+    public static List<FormField> flatten(List<FormField> fields) {
+        return fields.stream()
+                .flatMap(it -> it.hasKey() ? Stream.of(it) : flatten(it.children()).stream())
+                .toList();
+    }
+
     /** Whether it has a value of its own in the data. */
     public boolean hasKey() {
         return !key.isEmpty();

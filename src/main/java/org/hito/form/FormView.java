@@ -15,9 +15,10 @@ import tools.jackson.databind.node.ObjectNode;
  * links to them.
  *
  * @param known answers that were given in another form, by path of the field
+ * @param grids the lists that are shown as grids, by key
  */
 public record FormView(
-        String id, String title, List<ViewNode> nodes, List<ErrorLine> summary, Map<String, Known> known) {
+        String id, String title, List<ViewNode> nodes, List<ErrorLine> summary, Map<String, Known> known, Map<String, GridView> grids) {
     /** So many questions, without those that are folded away, are more than people see through on one page. */
     private static final int LONG = 18;
 
@@ -39,7 +40,16 @@ public record FormView(
 
     /** The same form, telling where answers come from. */
     public FormView telling(Map<String, Known> told) {
-        return new FormView(id, title, nodes, summary, told);
+        return new FormView(id, title, nodes, summary, told, grids);
+    }
+
+    public FormView withGrids(Map<String, GridView> views) {
+        return new FormView(id, title, nodes, summary, known, views);
+    }
+
+    /** Null for an ordinary list. */
+    public @Nullable GridView grid(ViewNode list) {
+        return grids.get(list.name());
     }
 
     /** The form that the answer of a field comes from, as long as nobody changed it; else empty. */
@@ -132,6 +142,6 @@ public record FormView(
         ErrorIndex index = new ErrorIndex(errors, messages, locale);
         ViewBuilder builder = new ViewBuilder(new FormReader(messages, locale, documents), index);
         List<ViewNode> nodes = builder.nodes(schema, data);
-        return new FormView(schema.id(), schema.title(), nodes, index.lines(nodes, schema), Map.of());
+        return new FormView(schema.id(), schema.title(), nodes, index.lines(nodes, schema), Map.of(), Map.of());
     }
 }

@@ -39,6 +39,11 @@ public record ViewNode(
 
     /** A row of a list; numbers for people start at one. */
     public record ViewRow(int index, String id, String name, String error, List<ViewNode> children) {
+        /** In a grid, the fields that have a column. */
+        public List<ViewNode> cells() {
+            return children.stream().filter(it -> !it.folded()).toList();
+        }
+
         public int number() {
             return index + 1;
         }

@@ -2,6 +2,8 @@ package org.hito.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.hito.browser.Visitor.Screen;
 import org.hito.testing.As;
 import org.junit.jupiter.api.Test;
@@ -111,6 +113,45 @@ class LongFormInBrowserIT {
                             String.class,
                             initiative))
                     .isEqualTo("1240");
+        }
+    }
+
+    @Test
+    void fortyPastedFirmsTakeOneLineEachAndBecomeParticipants() {
+        try (Visitor director = Visitor.withSession(port, Screen.DESK, as.session("director"))) {
+            director.open("/initiatives/new");
+            director.page.fill("input[name=name]", "Talleres del Norte");
+            Answers.submit(director, SEND);
+            String initiative = director.path().substring("/initiatives/".length());
+            Answers.submit(director.open(task(initiative)), SEND);
+            Answers.submit(director.open(task(initiative)), SEND);
+            director.open(task(initiative));
+
+            director.page.locator("[name='actors[0].name']").evaluate(
+                    """
+                    (field, text) => {
+                      const clipboardData = new DataTransfer();
+                      clipboardData.setData("text/plain", text);
+                      field.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+                    }
+                    """,
+                    IntStream.range(0, 40)
+                            .mapToObj(it -> "Zincados " + it + "\tEmpresa\tBello\tInfraestructura\tSí")
+                            .collect(Collectors.joining("\n")));
+            director.page.waitForSelector("#f-actors-totals:has-text('Elegible: 40')");
+            assertThat(director.page.locator(".hf-grid").boundingBox().height).isLessThan(2400);
+
+            director.page.fill("[name='actors[3].municipality']", "Cali");
+            director.key("Tab");
+            director.page.waitForSelector("#f-actors-3-verdict .is-bad");
+            director.mustBeSound();
+            director.press(SEND);
+
+            assertThat(jdbc.queryForObject(
+                            "SELECT count(*) FROM actor_standing WHERE initiative = ?::uuid AND standing = 'PARTICIPANT'",
+                            Integer.class,
+                            initiative))
+                    .isEqualTo(39);
         }
     }
 

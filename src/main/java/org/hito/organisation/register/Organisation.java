@@ -23,6 +23,11 @@ public record Organisation(
         @Nullable Boolean constituted,
         @Nullable String municipality) {
 
+    /** A new organisation of which only the name is known. */
+    static Organisation named(String name) {
+        return new Organisation(UUID.randomUUID(), name.strip(), null, null, null, List.of(), false, null, null);
+    }
+
     /** The organisation with what the form of an initiative tells; nothing that is known already is overwritten. */
     Organisation learning(ActorFacts facts) {
         return new Organisation(

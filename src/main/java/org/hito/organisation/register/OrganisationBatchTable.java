@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
+import org.hito.platform.PlainName;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -54,6 +55,28 @@ class OrganisationBatchTable {
                 .param(digits.toArray(String[]::new))
                 .query(row -> {
                     found.putIfAbsent(row.getString("asked"), OrganisationTable.row(row, 0));
+                });
+        return found;
+    }
+
+    /** {@link OrganisationTable#byName} for many normalised names: the same spelling, or the only match without its legal form. */
+    Map<String, Organisation> matching(List<String> names) {
+        Map<String, Organisation> found = new HashMap<>();
+        jdbc.sql(
+                        """
+                        SELECT asked.key AS asked, o.* FROM unnest(:keys, :bare) AS asked(key, bare)
+                        JOIN organisation o ON o.id = coalesce(
+                          (SELECT coalesce(merged_into, id) FROM organisation
+                           WHERE replace(name_key, ' ', '') = replace(asked.key, ' ', '')
+                           ORDER BY name_key <> asked.key, merged_into IS NOT NULL, registered_at, id LIMIT 1),
+                          (SELECT (array_agg(coalesce(merged_into, id)))[1] FROM organisation
+                           WHERE firm_bare(name_key) = asked.bare
+                           HAVING count(DISTINCT coalesce(merged_into, id)) = 1))
+                        """)
+                .param("keys", names.toArray(String[]::new))
+                .param("bare", names.stream().map(it -> PlainName.withoutLegalForm(it).replace(" ", "")).toArray(String[]::new))
+                .query(row -> {
+                    found.put(row.getString("asked"), OrganisationTable.row(row, 0));
                 });
         return found;
     }

@@ -257,16 +257,7 @@ public class Organisations implements SubjectLoader<Organisation> {
         Organisation before =
                 table.byName(ClusterActor.normalised(facts.name())).orElse(null);
         if (before == null) {
-            UUID added = add(new Organisation(
-                                    UUID.randomUUID(),
-                                    facts.name().strip(),
-                                    null,
-                                    null,
-                                    null,
-                                    List.of(),
-                                    false,
-                                    null,
-                                    null)
+            UUID added = add(Organisation.named(facts.name())
                             .learning(facts))
                     .id();
             formerNames.namedBy(added, initiative);

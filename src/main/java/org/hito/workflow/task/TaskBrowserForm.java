@@ -29,11 +29,13 @@ public class TaskBrowserForm {
     private final UploadDocument upload;
     private final Documents documents;
     private final MessageSource messages;
+    private final FormGrids grids;
 
-    TaskBrowserForm(UploadDocument upload, Documents documents, MessageSource messages) {
+    TaskBrowserForm(UploadDocument upload, Documents documents, MessageSource messages, FormGrids grids) {
         this.upload = upload;
         this.documents = documents;
         this.messages = messages;
+        this.grids = grids;
     }
 
     /** Parameters of a page that takes no files. */
@@ -50,8 +52,9 @@ public class TaskBrowserForm {
         MultiValueMap<String, String> all = TypedForm.plain(params);
         if (initiative != null) {
             files.forEach((field, sent) -> sent.stream()
-                    .filter(file -> !file.isEmpty())
+                    .filter(file -> !file.isEmpty() && !field.startsWith(FormGrids.FILE))
                     .forEach(file -> all.add(field, store(handed, initiative, file))));
+            grids.importRows(handed.schema(), all, files);
         }
         return all;
     }
@@ -63,7 +66,8 @@ public class TaskBrowserForm {
     public FormView view(
             Handed handed, ObjectNode data, List<FieldError> errors, @Nullable UUID initiative, Locale locale) {
         return FormView.of(handed.schema(), data, errors, id -> document(initiative, id), messages, locale)
-                .telling(told(handed, initiative));
+                .telling(told(handed, initiative))
+                .withGrids(initiative == null ? Map.of() : grids.views(handed.schema(), data, initiative));
     }
 
     /** What other forms have asked, with the documents among it. */
