@@ -111,7 +111,7 @@ class CorrectionTest {
                         "Se leyó mal")
                 .doesNotContain("data.hypothesis", "UserTask_");
         assertThat(visit(200, get(initiative() + "/history/" + entry + "?lang=en")))
-                .contains(">Statement of the hypothesis</", ">Reasons</")
+                .contains(">Hypothesis</", ">Reasons</")
                 .doesNotContain("data.hypothesis", "UserTask_");
     }
 

@@ -93,7 +93,7 @@ class RegionModelsIT {
 
         assertThat(english("phase-strategy.UserTask_MeasureWater")).isEqualTo("Measure the water");
         assertThat(english("creation.write-narrative.narrative")).isNull();
-        assertThat(english("creation.write-narrative")).isEqualTo("Write the strategic narrative");
+        assertThat(english("creation.write-narrative")).isEqualTo("Write the narrative");
         texts.putFirst(Map.of(), Locale.ENGLISH);
     }
 
