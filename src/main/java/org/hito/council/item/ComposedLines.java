@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.springframework.context.MessageSource;
+import org.springframework.util.StringUtils;
 
 /** Messages as lines with places, so that what was composed of them is known again. */
 public final class ComposedLines {
@@ -13,8 +14,14 @@ public final class ComposedLines {
 
     private ComposedLines() {}
 
+    /** Includes the earlier wording of a message, if any, because stored items keep the text they were submitted with. */
     public static List<String> of(MessageSource messages, Locale language, String... keys) {
-        return Stream.of(keys).flatMap(it -> lines(messages, language, it)).toList();
+        Stream<String> earlier = Stream.of(keys)
+                .map(key -> key + ".earlier")
+                .filter(key -> StringUtils.hasText(messages.getMessage(key, null, "", language)));
+        return Stream.concat(Stream.of(keys), earlier)
+                .flatMap(it -> lines(messages, language, it))
+                .toList();
     }
 
     private static Stream<String> lines(MessageSource messages, Locale language, String key) {

@@ -79,6 +79,8 @@ class ItemTitlesTest {
         messages.addMessage("done", Locale.ENGLISH, "Of {1} actions {0} are finished.");
         messages.addMessage("risks", SPANISH, "{0,choice,1#Hay un riesgo|1<Hay {0} riesgos}.");
         messages.addMessage("risks", Locale.ENGLISH, "{0,choice,1#There is one risk|1<There are {0} risks}.");
+        messages.addMessage("done.earlier", SPANISH, "Hechas: {0} de {1}.");
+        messages.addMessage("done.earlier", Locale.ENGLISH, "Done: {0} of {1}.");
         ItemTitles texts = new ItemTitles(List.of(new ComposedTitles() {
             @Override
             public List<String> beginnings(Locale language) {
@@ -94,6 +96,9 @@ class ItemTitlesTest {
 
         assertThat(texts.sayText("Un buen año\nAcciones terminadas: 3 de 4.\n• Hay 2 riesgos.\nHay un riesgo."))
                 .isEqualTo("Un buen año\nOf 4 actions 3 are finished.\n• There are 2 risks.\nThere is one risk.");
+        assertThat(texts.sayText("Hechas: 3 de 4."))
+                .as("a line stored before the message was reworded")
+                .isEqualTo("Done: 3 of 4.");
     }
 
     private static ComposedTitles beginnings(List<String> spanish, List<String> english) {
