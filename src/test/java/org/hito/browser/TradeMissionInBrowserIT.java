@@ -230,7 +230,7 @@ class TradeMissionInBrowserIT {
             mark(first, 0);
             first.page.fill("#door-name", "Sin Aviso S.A.S.");
             first.page.locator(".door-add button").click();
-            assertThat(first.text()).contains("Marks to be sent: 2");
+            assertThat(first.text()).contains("Check-ins to send: 2");
             // the page comes out of the phone; its worker may find the network that the page is kept from
             first.page.reload();
             assertThat(first.text()).contains("Sin Aviso S.A.S.");

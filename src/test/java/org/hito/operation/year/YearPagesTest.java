@@ -90,7 +90,7 @@ class YearPagesTest {
         String path = "/initiatives/" + stage.initiative() + "/years/" + year.number();
 
         for (String page : List.of(path, path + "/actions/" + mission.id())) {
-            assertThat(page(stage, page)).contains("Cuesta 12.000.000 COP", "Se mide con «Exportaciones»");
+            assertThat(page(stage, page)).contains("Costo: 12.000.000 COP", "Se mide con «Exportaciones»");
         }
     }
 
