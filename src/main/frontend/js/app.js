@@ -1,6 +1,7 @@
 import htmx from "htmx.org";
 import "./alike.js";
 import "./amounts.js";
+import "./units.js";
 import "./attach.js";
 import "./autosave.js";
 import "./busy.js";

@@ -36,7 +36,8 @@ function wrong(field) {
   if (!field.inputMode || !typed) {
     return field.validity.badInput ? field.dataset.wrong : undefined; // a date that is typed by half
   }
-  if (field.dataset.amount ? !/\d/.test(typed) : !NUMBER.test(typed)) {
+  const takesWords = field.dataset.amount || field.parentElement.querySelector(".hf-unit");
+  if (takesWords ? !/\d/.test(typed) : !NUMBER.test(typed)) {
     return field.dataset.wrong;
   }
   return /^-?\d+$/.test(typed) && Number(typed) < Number(field.dataset.min) ? field.dataset.low : undefined;

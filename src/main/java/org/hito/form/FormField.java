@@ -44,6 +44,12 @@ public record FormField(
     /** Property of a number: what stands beside it. */
     static final String UNIT = "unit";
 
+    /** Property of a number whose unit depends on a choice: the key of that choice. */
+    static final String UNIT_CHOICE = "unitChoice";
+
+    /** Prefix of the properties that give the unit for each option of that choice. */
+    static final String UNIT_OF_OPTION = "unit.";
+
     /** Property of a group or list that can be left out and is folded away until somebody needs it. */
     static final String FOLDED = "folded";
 
@@ -135,5 +141,11 @@ public record FormField(
 
     Optional<FormOption> option(String value) {
         return options.stream().filter(option -> option.value().equals(value)).findFirst();
+    }
+
+    Map<String, String> unitsByOption() {
+        return properties.entrySet().stream()
+                .filter(it -> it.getKey().startsWith(UNIT_OF_OPTION))
+                .collect(Collectors.toMap(it -> it.getKey().substring(UNIT_OF_OPTION.length()), Map.Entry::getValue));
     }
 }

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -106,6 +107,30 @@ public final class FormSchema {
     public FormSchema inCurrency(String code) {
         ObjectNode copy = json();
         SchemaEdits.give(copy.path("components"), code);
+        return new FormSchema(module, copy);
+    }
+
+    /** The same form with all its numbers in this unit. */
+    public FormSchema inUnit(String unit) {
+        ObjectNode copy = json();
+        SchemaEdits.setUnit(copy.path("components"), unit);
+        return new FormSchema(module, copy);
+    }
+
+    /**
+     * The same form with a number whose unit or currency depends on a choice.
+     *
+     * @param units by option value
+     */
+    public FormSchema withUnits(String path, String choice, Map<String, String> units) {
+        ObjectNode copy = json();
+        ObjectNode properties = component(copy, path).withObjectProperty("properties");
+        if (Set.copyOf(units.values()).size() == 1) {
+            properties.put(properties.has(FormField.CURRENCY) ? FormField.CURRENCY : FormField.UNIT, units.values().iterator().next());
+        } else {
+            properties.put(FormField.UNIT_CHOICE, choice);
+            units.forEach((option, unit) -> properties.put(FormField.UNIT_OF_OPTION + option, unit));
+        }
         return new FormSchema(module, copy);
     }
 

@@ -70,7 +70,7 @@ final class ParameterReader {
                                 field,
                                 values(name),
                                 params.containsKey(name) || shown.contains(name),
-                                currency(field, at))
+                                unit(field, at))
                         .ifPresent(value -> data.set(field.key(), value));
             }
         }
@@ -110,6 +110,14 @@ final class ParameterReader {
             }
             next = index + 1;
         }
+    }
+
+    private String unit(FormField field, String at) {
+        String choice = field.properties().get(FormField.UNIT_CHOICE);
+        if (choice != null) {
+            return values(at + choice).stream().findFirst().map(field.unitsByOption()::get).orElse("");
+        }
+        return field.money() ? currency(field, at) : field.properties().getOrDefault(FormField.UNIT, "");
     }
 
     /** As the form says it, or as it was chosen beside the amount. */

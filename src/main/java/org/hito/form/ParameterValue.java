@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.hito.form.typed.PlainText;
 import org.hito.form.typed.TypedAmount;
-import org.hito.form.typed.TypedNumber;
+import org.hito.form.typed.TypedQuantity;
 import org.hito.form.typed.TypedText;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -17,8 +17,8 @@ final class ParameterValue {
 
     private ParameterValue() {}
 
-    /** @param currency of an amount, empty where nobody has said it */
-    static Optional<JsonNode> of(FormField field, List<String> sent, boolean shown, String currency) {
+    /** @param unit the unit of a number or the currency of an amount; empty if it is unknown */
+    static Optional<JsonNode> of(FormField field, List<String> sent, boolean shown, String unit) {
         if (!shown) {
             return Optional.empty();
         }
@@ -28,7 +28,7 @@ final class ParameterValue {
                     case CHECKBOX -> tick(entered);
                     case CHECKLIST, TAGLIST -> array(entered);
                     case FILES -> array(field.fileRule().multiple() ? entered : newest(entered));
-                    default -> entered.isEmpty() ? NODES.nullNode() : single(field, entered.get(0), currency);
+                    default -> entered.isEmpty() ? NODES.nullNode() : single(field, entered.get(0), unit);
                 });
     }
 
@@ -37,9 +37,9 @@ final class ParameterValue {
         return entered.isEmpty() ? entered : entered.subList(entered.size() - 1, entered.size());
     }
 
-    private static JsonNode single(FormField field, String text, String currency) {
+    private static JsonNode single(FormField field, String text, String unit) {
         return switch (field.type()) {
-            case NUMBER -> number(field, text, currency);
+            case NUMBER -> number(field, text, unit);
             case DATE, SELECT, RADIO -> NODES.stringNode(text.strip());
             default -> text(field, text);
         };
@@ -63,10 +63,10 @@ final class ParameterValue {
         return array;
     }
 
-    private static JsonNode number(FormField field, String typed, String currency) {
+    private static JsonNode number(FormField field, String typed, String unit) {
         int decimals = field.validation().decimalDigits();
         Optional<BigDecimal> number =
-                field.money() ? TypedAmount.read(typed, decimals, currency) : TypedNumber.read(typed, decimals);
+                field.money() ? TypedAmount.read(typed, decimals, unit) : TypedQuantity.read(typed, decimals, unit);
         return number.map(ParameterValue::exact)
                 .orElseGet(() -> NODES.stringNode(PlainText.withoutControls(typed.strip())));
     }

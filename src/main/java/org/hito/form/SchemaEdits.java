@@ -81,6 +81,15 @@ final class SchemaEdits {
                 option -> values.addObject().put("label", option.label()).put("value", option.value()));
     }
 
+    static void setUnit(JsonNode components, String unit) {
+        for (JsonNode component : components) {
+            if (type(component) == FieldType.NUMBER) {
+                ((ObjectNode) component).withObjectProperty("properties").put(FormField.UNIT, unit);
+            }
+            setUnit(component.path("components"), unit);
+        }
+    }
+
     static void give(JsonNode components, String currency) {
         for (JsonNode component : components) {
             if (component.path("properties") instanceof ObjectNode properties

@@ -2,6 +2,7 @@ package org.hito.form;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -229,6 +230,15 @@ public record ViewNode(
 
     public String inputMode() {
         return decimals() > 0 ? "decimal" : "numeric";
+    }
+
+    /** The key of the choice that determines the number's unit, or null. */
+    public @Nullable String unitChoice() {
+        return field.properties().get(FormField.UNIT_CHOICE);
+    }
+
+    public Map<String, String> unitsByOption() {
+        return field.unitsByOption();
     }
 
     /** How many decimals a number may have. */

@@ -8,8 +8,11 @@ import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -21,6 +24,18 @@ abstract class ProjectJourney extends InitiativeJourney {
 
     @Autowired
     As as;
+
+    @Autowired
+    MockMvc pages;
+
+    /** Posts a page's form as the director, with names and values in turn. */
+    String submitPage(int status, String path, String... fields) {
+        var request = MockMvcRequestBuilders.post(path).accept("text/html").with(as.visitor("director"));
+        for (int i = 0; i < fields.length; i += 2) {
+            request.param(fields[i], fields[i + 1]);
+        }
+        return Answer.of(pages, status, request);
+    }
 
     String page(String person, String path) {
         return client.page(as.session(person), path);

@@ -55,6 +55,31 @@ class ProjectMoneyTest extends ProjectJourney {
     }
 
     @Test
+    void anExpenseIsChargedToTheChosenSourceFromTheInitiative() {
+        String id = propose(Map.of("screeningCost", of(5_000_000)));
+        String contribution = contribute(id, "Fundación Semilla", 900_000);
+        String form = "/initiatives/" + initiative + "/expenses/new";
+        assertThat(page("director", form)).contains("No hay aportes ni proyectos con saldo");
+        next(id, "decide-gate");
+        receive(contribution, 900_000).must(200);
+
+        submitExpense(302, "project:" + id, "1,5 millones", today());
+        submitExpense(302, "contribution:" + contribution, "$ 500 mil", today());
+        submitExpense(409, "contribution:" + contribution, "500 mil", today());
+        submitExpense(422, "project:" + id, "5 USD", today());
+        submitExpense(422, "project:" + UUID.randomUUID(), "5", today());
+
+        assertThat(submitExpense(422, "project:" + id, "5", "2001-01-01")).contains("day-error").doesNotContain("spentOn");
+        assertThat(project(id).at("/budget/spent").asInt()).isEqualTo(2_000_000);
+        assertThat(page("director", form)).contains("saldo 3.000.000 COP", "saldo 400.000 COP");
+        client.post("auditor", "/api/initiatives/" + initiative + "/expenses", Map.of("data", Map.of())).must(403);
+    }
+
+    private String submitExpense(int status, String source, String amount, String day) {
+        return submitPage(status, "/initiatives/" + initiative + "/expenses/new", "source", source, "amount", amount, "day", day, "concept", "Ensayos", "payee", "Universidad", "purpose", "STUDIES");
+    }
+
+    @Test
     void theLargePartOfAProjectCannotBeCalledScreeningOrFormulation() {
         JsonNode form = client.get("director", "/api/forms/propose-project?initiative=" + initiative)
                 .must(200)

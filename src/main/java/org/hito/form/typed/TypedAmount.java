@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads an amount of money as people write it: {@code $ 1.500.000}, {@code COP 1.500.000}, {@code 1,5 millones}, and {@code 1,5 M},
+ * Reads an amount of money as people write it: {@code $ 1.500.000}, {@code COP 1.500.000}, {@code 500 mil}, {@code 1,5 millones}, and {@code 1,5 M},
  * as pages write it where there is little room. A mark of another
  * currency than the field's makes it no amount, since it would be stored as something else.
  */
@@ -17,7 +17,7 @@ public final class TypedAmount {
             "COP", "COP|COL\\$|\\$|(?:DE)?PESOS?(?:COLOMBIANOS?)?|M/?CTE\\.?",
             "USD", "USD|US\\$|U\\$S|\\$|(?:DE)?D[O\u00d3]LAR(?:ES)?|DOLLARS?",
             "EUR", "EUR|\u20ac|(?:DE)?EUROS?");
-    private static final Pattern SCALED = Pattern.compile("(?iu)(.*[0-9])(mil)?(mill(?:[o\u00f3]n|ones|ions?))");
+    private static final Pattern SCALED = Pattern.compile("(?iu)(.*[0-9])(?=[mt])(mil|thousand)?(mill(?:[o\u00f3]n|ones|ions?|\\.)?)?");
     private static final Pattern EITHER = Pattern.compile("-?[0-9]{1,3},[0-9]{3}");
     private static final int MILLION = 6;
     private static final int THOUSAND = 3;
@@ -36,7 +36,7 @@ public final class TypedAmount {
         if (!scaled.matches()) {
             return TypedNumber.read(text, decimals);
         }
-        int zeros = MILLION + (scaled.group(2) == null ? 0 : THOUSAND);
+        int zeros = (scaled.group(3) == null ? 0 : MILLION) + (scaled.group(2) == null ? 0 : THOUSAND);
         return Optional.of(scaled.group(1))
                 .filter(it -> !EITHER.matcher(it).matches())
                 .flatMap(it -> TypedNumber.read(it, CENTS))

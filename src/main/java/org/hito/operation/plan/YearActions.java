@@ -50,33 +50,37 @@ public class YearActions {
     public void plan(UUID year, List<YearAction> actions) {
         jdbc.sql("DELETE FROM operation_action WHERE year = ?").param(year).update();
         for (int position = 0; position < actions.size(); position++) {
-            YearAction action = actions.get(position);
-            jdbc.sql(
-                            """
-                            INSERT INTO operation_action (id, year, position, axis, name, deliverable, owner, starts_on, ends_on, waits, waits_for,
-                              money, indicator, baseline, progress, status, note)
-                            VALUES (:id, :year, :position, :axis, :name, :deliverable, :owner, :start, :end, :waits, :waitsFor,
-                              :money, :indicator, :baseline, :progress, :status, :note)
-                            """)
-                    .param("id", action.id())
-                    .param("year", year)
-                    .param("position", position)
-                    .param("axis", action.axis().name())
-                    .param("name", action.name())
-                    .param("deliverable", action.deliverable())
-                    .param("owner", action.owner())
-                    .param("start", action.start())
-                    .param("end", action.end())
-                    .param("waits", action.waits())
-                    .param("waitsFor", action.waitsFor().toArray(UUID[]::new))
-                    .param("money", action.money())
-                    .param("indicator", action.indicator())
-                    .param("baseline", action.baseline())
-                    .param("progress", action.progress())
-                    .param("status", action.status().name())
-                    .param("note", action.note())
-                    .update();
+            add(year, position, actions.get(position));
         }
+    }
+
+    /** Adds an action at a free position. The caller has locked the year. */
+    public void add(UUID year, int position, YearAction action) {
+        jdbc.sql(
+                        """
+                        INSERT INTO operation_action (id, year, position, axis, name, deliverable, owner, starts_on, ends_on, waits, waits_for,
+                          money, indicator, baseline, progress, status, note)
+                        VALUES (:id, :year, :position, :axis, :name, :deliverable, :owner, :start, :end, :waits, :waitsFor,
+                          :money, :indicator, :baseline, :progress, :status, :note)
+                        """)
+                .param("id", action.id())
+                .param("year", year)
+                .param("position", position)
+                .param("axis", action.axis().name())
+                .param("name", action.name())
+                .param("deliverable", action.deliverable())
+                .param("owner", action.owner())
+                .param("start", action.start())
+                .param("end", action.end())
+                .param("waits", action.waits())
+                .param("waitsFor", action.waitsFor().toArray(UUID[]::new))
+                .param("money", action.money())
+                .param("indicator", action.indicator())
+                .param("baseline", action.baseline())
+                .param("progress", action.progress())
+                .param("status", action.status().name())
+                .param("note", action.note())
+                .update();
     }
 
     /** Keeps what is told of an action while it runs: its days, and how far it is. */

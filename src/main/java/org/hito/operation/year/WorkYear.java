@@ -72,7 +72,8 @@ public class WorkYear {
         Year year = years.change(id, Year::quarterReported);
         List<YearAction> plan = new ArrayList<>(actions.of(id));
         List<UUID> begun = new ArrayList<>();
-        for (int i = 0; i < plan.size(); i++) {
+        // An action may have been added since the report was validated.
+        for (int i = 0; i < Math.min(plan.size(), told.size()); i++) {
             YearAction action = plan.get(i);
             Progress now = told.get(i);
             if (now.percent() != action.progress() || now.note() != null) {

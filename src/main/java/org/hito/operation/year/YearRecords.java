@@ -49,6 +49,7 @@ class YearRecords implements RecordDeclaration {
                 .parts("operation_action")
                 .readableBy(READERS)
                 .events(
+                        "operation.action-added",
                         "operation.action-did-not-wait",
                         "operation.action-link-made",
                         "operation.action-link-withdrawn",

@@ -25,6 +25,7 @@ import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.core.annotation.Order;
 
 /** Asks the initiative's council to approve another baseline for an indicator. */
@@ -68,6 +69,11 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
         this.calendar = calendar;
         this.clock = clock;
         this.access = access;
+    }
+
+    @Override
+    public TaskForms.Handed adjust(TaskForms.Handed form, Indicator indicator) {
+        return form.offering(form.schema().inUnit(indicator.unit()));
     }
 
     @Override

@@ -11,6 +11,7 @@ import org.hito.platform.Permission;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.core.annotation.Order;
 
 /** Adds targets after the last one of an indicator. Earlier targets stay. */
@@ -35,6 +36,11 @@ public class AddTargets implements FormCommand<Indicator, None> {
         this.trail = trail;
         this.calendar = calendar;
         this.access = access;
+    }
+
+    @Override
+    public TaskForms.Handed adjust(TaskForms.Handed form, Indicator indicator) {
+        return form.offering(form.schema().inUnit(indicator.unit()));
     }
 
     @Override

@@ -9,6 +9,7 @@ import org.hito.platform.StateMoved;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.core.annotation.Order;
 
 /** Sets the baseline of an indicator that has none. */
@@ -33,6 +34,11 @@ public class FreezeBaseline implements FormCommand<Indicator, None> {
         this.trail = trail;
         this.calendar = calendar;
         this.access = access;
+    }
+
+    @Override
+    public TaskForms.Handed adjust(TaskForms.Handed form, Indicator indicator) {
+        return form.offering(form.schema().inUnit(indicator.unit()));
     }
 
     @Override

@@ -24,6 +24,7 @@ import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;
@@ -77,6 +78,11 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
         this.json = json;
         this.access = access;
         this.indicators = indicators;
+    }
+
+    @Override
+    public TaskForms.Handed adjust(TaskForms.Handed form, Indicator indicator) {
+        return form.offering(form.schema().inUnit(indicator.unit()));
     }
 
     @Override

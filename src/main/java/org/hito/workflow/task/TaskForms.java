@@ -124,7 +124,8 @@ public class TaskForms {
             return new Handed(form, schema.asking(question), initial, data, topic, known);
         }
 
-        private Handed offering(FormSchema other) {
+        /** The same form with a changed schema. */
+        public Handed offering(FormSchema other) {
             return new Handed(form, other, initial, data, topic, known);
         }
 

@@ -2,13 +2,16 @@ package org.hito.operation.year;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
+import org.hito.audit.Trail;
 import org.hito.command.Commands;
 import org.hito.command.SentAct;
 import org.hito.command.Target;
+import org.hito.council.rule.Outcome;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.creation.phase.WithdrawInitiative;
@@ -51,6 +54,9 @@ class YearPagesTest {
     @Autowired
     JdbcClient jdbc;
 
+    @Autowired
+    Trail trail;
+
     @Test
     void the_life_of_an_initiative_leads_to_its_years_also_when_it_is_over() {
         Stage stage = scene.registered();
@@ -92,6 +98,35 @@ class YearPagesTest {
         for (String page : List.of(path, path + "/actions/" + mission.id())) {
             assertThat(page(stage, page)).contains("Costo: 12.000.000 COP", "Se mide con «Exportaciones»");
         }
+    }
+
+    @Test
+    void an_action_is_added_only_to_a_running_year() {
+        Stage stage = scene.registered();
+        Year year = begun(stage);
+        String plan = "/initiatives/" + stage.initiative() + "/years";
+        assertThat(page(stage, plan)).doesNotContain("/actions/new");
+        addAction(stage, 409, "Antes de aprobar", year.first(), year.last());
+        scene.as(stage.director(), () -> scene.inTransaction(() -> {
+            Year approved = years.change(year.id(), it -> it.decided(Outcome.APPROVED, null, it.begunAt()));
+            trail.record(YearTrail.standing(approved, "operation.year-decided").with("outcome", "APPROVED"));
+            return approved;
+        }));
+
+        addAction(stage, 422, "Fechas invertidas", year.last(), year.first());
+        addAction(stage, 302, "Rueda de negocios", year.first(), year.last());
+        addAction(stage, 302, "Feria", year.first(), year.last());
+
+        assertThat(actions.of(year.id())).extracting(YearAction::name).containsExactly("Rueda de negocios", "Feria");
+        assertThat(page(stage, plan)).contains("/actions/new", "12.500.000 COP");
+        assertThat(page(stage, "/initiatives/" + stage.initiative() + "/history")).contains("agregó la acción «Feria»");
+    }
+
+    private void addAction(Stage stage, int status, String name, LocalDate start, LocalDate end) {
+        Answer.of(mvc, status, post("/initiatives/" + stage.initiative() + "/actions/new")
+                .with(as.visitor(stage.director())).accept("text/html")
+                .param("name", name).param("axis", "INNOVATION").param("deliverable", "Informe").param("owner", "Ana")
+                .param("start", start.toString()).param("end", end.toString()).param("money", "12,5 millones"));
     }
 
     private Year begun(Stage stage) {

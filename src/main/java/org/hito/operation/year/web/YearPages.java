@@ -11,6 +11,7 @@ import org.hito.council.condition.FollowedCondition;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
 import org.hito.operation.plan.YearActions;
+import org.hito.operation.year.AddAction;
 import org.hito.operation.year.PlannedAction;
 import org.hito.operation.year.ReadYear;
 import org.hito.operation.year.TellAction;
@@ -97,6 +98,7 @@ class YearPages {
                 actions.of(year.id()).stream()
                         .limit(1)
                         .anyMatch(it -> commands.permits(TellAction.class, new PlannedAction(year, it))));
+        model.addAttribute("mayAddAction", year.status() == YearStatus.APPROVED && commands.permits(AddAction.class, initiatives.get(initiative)));
         List<YearPaper> papers = years.papers(year);
         model.addAttribute("papers", papers);
         model.addAttribute("conditions", conditions(initiative, papers));

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.form.FieldError;
+import org.hito.form.FormSchema;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
 import org.hito.results.measurement.RecordMeasurement;
@@ -28,6 +29,11 @@ class RecordMeasurementHandler implements FormHandler<RecordMeasurementForm> {
     @Override
     public FormPrefill prefill(TaskFacts task) {
         return record.prefill(indicator(task));
+    }
+
+    @Override
+    public FormSchema offered(TaskFacts task, FormSchema form) {
+        return form.inUnit(indicator(task).unit());
     }
 
     @Override

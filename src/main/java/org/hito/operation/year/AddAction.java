@@ -1,0 +1,91 @@
+package org.hito.operation.year;
+
+import java.util.List;
+import java.util.Optional;
+import org.hito.audit.Trail;
+import org.hito.command.CommandRoute;
+import org.hito.form.FieldError;
+import org.hito.form.RowRule;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.TeamAccess;
+import org.hito.operation.plan.YearAction;
+import org.hito.operation.plan.YearActions;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.springframework.http.HttpStatus;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/** Adds an action to the running year. The document that the council approved stays as it was. */
+@CommandRoute(
+        name = "add-action",
+        summary = "Add an action to the approved plan of the running year",
+        page = "/initiatives/{id}/actions/new",
+        api = "POST /api/initiatives/{id}/actions",
+        status = HttpStatus.CREATED,
+        back = "/initiatives/{id}/years",
+        notice = "quick.action.added")
+@CommandForm(title = "quick.action")
+public class AddAction implements FormCommand<Initiative, YearAction> {
+
+    private final TeamAccess team;
+    private final Years years;
+    private final YearActions actions;
+    private final CommunityCalendar calendar;
+    private final Trail trail;
+
+    AddAction(TeamAccess team, Years years, YearActions actions, CommunityCalendar calendar, Trail trail) {
+        this.team = team;
+        this.years = years;
+        this.actions = actions;
+        this.calendar = calendar;
+        this.trail = trail;
+    }
+
+    @Override
+    public Permission permission(Initiative initiative) {
+        Permission member = team.permission(initiative);
+        return member.unless(member.isGranted() && running(initiative).isEmpty(), AddAction::noRunningYear);
+    }
+
+    @Override
+    public FormPrefill prefill(Initiative initiative) {
+        return FormPrefill.of(JsonNodeFactory.instance.objectNode().put("start", calendar.today().toString()));
+    }
+
+    @Override
+    public YearAction execute(Initiative initiative, FormInput input) {
+        YearAction action = input.validate(AddActionForm.class, AddAction::endsBeforeStart).action();
+        Year year = years.change(running(initiative).orElseThrow(AddAction::noRunningYear).id(), Year::underWay);
+        int position = actions.of(year.id()).size();
+        // The quarterly report has one row for each action.
+        if (position >= RowRule.MAX_ROWS) {
+            throw new StateMoved("problem.plan-full", RowRule.MAX_ROWS);
+        }
+        actions.add(year.id(), position, action);
+        trail.record(YearTrail.of(year, "operation.action-added")
+                .with("action", action.name())
+                .with("owner", action.owner())
+                .with("date", action.end().toString())
+                .with("data", input.data())
+                .reference(input.form().reference()));
+        return action;
+    }
+
+    private Optional<Year> running(Initiative initiative) {
+        return years.of(initiative.id()).stream().filter(it -> it.status() == YearStatus.APPROVED).findFirst();
+    }
+
+    private static List<FieldError> endsBeforeStart(Answers answers) {
+        return answers.day("start").map(start -> answers.notBefore("end", start)).orElse(List.of());
+    }
+
+    private static StateMoved noRunningYear() {
+        return new StateMoved("problem.no-running-year");
+    }
+}

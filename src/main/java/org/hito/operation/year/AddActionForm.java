@@ -1,0 +1,15 @@
+package org.hito.operation.year;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import org.hito.operation.plan.StrategicAxis;
+import org.hito.operation.plan.YearAction;
+import org.jspecify.annotations.Nullable;
+
+/** An action that is added to the running year. */
+public record AddActionForm(String name, StrategicAxis axis, String deliverable, String owner, LocalDate start, LocalDate end, @Nullable BigDecimal money, @Nullable String indicator, @Nullable BigDecimal baseline) {
+
+    YearAction action() {
+        return YearAction.planned(axis, name, deliverable, owner, start, end, false, money, indicator).startingFrom(baseline);
+    }
+}

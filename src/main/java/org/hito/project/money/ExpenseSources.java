@@ -1,0 +1,70 @@
+package org.hito.project.money;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.hito.organisation.funding.Contribution;
+import org.hito.organisation.funding.Contributions;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.hito.platform.web.Amounts;
+import org.hito.project.register.ProjectFilter;
+import org.hito.project.register.ProjectList;
+import org.hito.project.register.ProjectStatus;
+import org.hito.project.register.ProjectSummary;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Lists the contributions and projects of an initiative that have money left to spend. */
+@Component
+class ExpenseSources {
+
+    static final String CONTRIBUTION = "contribution:";
+    static final String PROJECT = "project:";
+
+    /** @param key one of the two prefixes, followed by the record's id */
+    record Source(String key, String label, String currency) {}
+
+    private final Contributions contributions;
+    private final ProjectList projects;
+    private final Amounts amounts;
+    private final MessageSource messages;
+
+    ExpenseSources(Contributions contributions, ProjectList projects, Amounts amounts, MessageSource messages) {
+        this.contributions = contributions;
+        this.projects = projects;
+        this.amounts = amounts;
+        this.messages = messages;
+    }
+
+    /** Operating funds first, then each active project with the contributions that are reserved for it. */
+    List<Source> of(UUID initiative) {
+        List<Contribution> unspent = contributions.of(initiative).stream().filter(it -> it.left().signum() > 0).toList();
+        List<Source> sources = new ArrayList<>();
+        unspent.stream().filter(it -> it.project() == null).forEach(it -> sources.add(source(it, it.purpose())));
+        ProjectFilter active = new ProjectFilter(initiative, null, ProjectStatus.ACTIVE, null);
+        PageOf.all(after -> projects.page(active, after, PageLimit.MAX)).forEach(project -> {
+            if (project.budget().left().signum() > 0) {
+                sources.add(source(project));
+            }
+            unspent.stream().filter(it -> project.id().equals(it.project())).forEach(it -> sources.add(source(it, project.name())));
+        });
+        return sources;
+    }
+
+    private Source source(Contribution contribution, String purpose) {
+        String key = contribution.cash() ? "quick.expense.contribution" : "quick.expense.in-kind";
+        String balance = amounts.of(contribution.left(), contribution.currency());
+        return new Source(CONTRIBUTION + contribution.id(), text(key, contribution.contributor(), balance, purpose), contribution.currency());
+    }
+
+    private Source source(ProjectSummary project) {
+        String balance = amounts.of(project.budget().left(), ProjectFunding.CURRENCY);
+        return new Source(PROJECT + project.id(), text("quick.expense.project", project.name(), balance), ProjectFunding.CURRENCY);
+    }
+
+    private String text(String key, Object... arguments) {
+        return messages.getMessage(key, arguments, LocaleContextHolder.getLocale());
+    }
+}

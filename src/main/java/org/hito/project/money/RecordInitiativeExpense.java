@@ -1,0 +1,115 @@
+package org.hito.project.money;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.form.FieldError;
+import org.hito.form.FormInvalid;
+import org.hito.form.FormOption;
+import org.hito.form.FormSchema;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.TeamAccess;
+import org.hito.organisation.funding.Contribution;
+import org.hito.organisation.funding.SpendContribution;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Permission;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskForms;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.http.HttpStatus;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Records an expense in one form, in which the contribution or project that pays is chosen. {@link SpendContribution} and
+ * {@link RecordSpending} apply the rules.
+ */
+@CommandRoute(
+        name = "record-initiative-expense",
+        summary = "Record an expense from one of an initiative's contributions or projects",
+        page = "/initiatives/{id}/expenses/new",
+        api = "POST /api/initiatives/{id}/expenses",
+        status = HttpStatus.CREATED,
+        notice = "project.spent")
+@CommandForm(title = "quick.expense", branching = true)
+public class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativeExpense.RecordedExpense> {
+
+    /** An expense with the contribution and the project that it was charged to. At least one of them is set. */
+    public record RecordedExpense(BigDecimal amount, String currency, @Nullable UUID contribution, @Nullable UUID project) {}
+
+    private static final String SOURCE = "source";
+
+    private final TeamAccess team;
+    private final ExpenseSources sources;
+    private final FormCommands commands;
+    private final CommunityCalendar calendar;
+    private final MessageSource messages;
+
+    RecordInitiativeExpense(TeamAccess team, ExpenseSources sources, FormCommands commands, CommunityCalendar calendar, MessageSource messages) {
+        this.team = team;
+        this.sources = sources;
+        this.commands = commands;
+        this.calendar = calendar;
+        this.messages = messages;
+    }
+
+    @Override
+    public Permission permission(Initiative initiative) {
+        return team.permission(initiative);
+    }
+
+    @Override
+    public FormPrefill prefill(Initiative initiative) {
+        return FormPrefill.of(JsonNodeFactory.instance.objectNode().put("day", calendar.today().toString()));
+    }
+
+    @Override
+    public TaskForms.Handed adjust(TaskForms.Handed form, Initiative initiative) {
+        List<FormOption> options = new ArrayList<>();
+        Map<String, String> currencies = new LinkedHashMap<>();
+        for (ExpenseSources.Source source : sources.of(initiative.id())) {
+            options.add(new FormOption(source.key(), source.label()));
+            currencies.put(source.key(), source.currency());
+        }
+        FormSchema schema = form.schema().withChoice(SOURCE, options).withUnits("amount", SOURCE, currencies);
+        return form.offering(options.isEmpty()
+                ? schema.helping(SOURCE, messages.getMessage("quick.expense.none", null, LocaleContextHolder.getLocale()))
+                : schema);
+    }
+
+    @Override
+    public RecordedExpense execute(Initiative initiative, FormInput input) {
+        RecordInitiativeExpenseForm form = input.validate(RecordInitiativeExpenseForm.class);
+        UUID id = UUID.fromString(form.source().substring(form.source().indexOf(':') + 1));
+        ObjectNode data = input.data().deepCopy().without(SOURCE);
+        if (form.source().startsWith(ExpenseSources.CONTRIBUTION)) {
+            Contribution charged = commands.submit(SpendContribution.class, id, data);
+            return new RecordedExpense(form.amount(), charged.currency(), id, charged.project());
+        }
+        // The project's form has another name for the date.
+        data.set("spentOn", data.remove("day"));
+        try {
+            commands.submit(RecordSpending.class, id, data);
+        } catch (FormInvalid invalid) {
+            input.reject(invalid.fieldErrors().stream()
+                    .map(it -> it.field().equals("spentOn") ? new FieldError("day", it.code(), it.args()) : it)
+                    .toList());
+        }
+        return new RecordedExpense(form.amount(), ProjectFunding.CURRENCY, null, id);
+    }
+
+    @Override
+    public String location(RecordedExpense expense) {
+        return expense.contribution() == null ? "/api/projects/" + expense.project() + "/spendings" : "/api/contributions/" + expense.contribution();
+    }
+}

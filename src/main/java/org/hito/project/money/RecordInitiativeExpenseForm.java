@@ -1,0 +1,9 @@
+package org.hito.project.money;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** @param purpose null unless the source is a project */
+public record RecordInitiativeExpenseForm(String source, BigDecimal amount, LocalDate day, String concept, String payee, RecordSpendingForm.@Nullable Destination purpose, @Nullable List<String> evidence) {}

@@ -1,0 +1,94 @@
+package org.hito.results.measurement;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.hito.command.CommandRoute;
+import org.hito.form.FormOption;
+import org.hito.form.FormSchema;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Permission;
+import org.hito.results.indicator.Indicator;
+import org.hito.results.indicator.Indicators;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskForms;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.http.HttpStatus;
+import org.springframework.util.StringUtils;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Records a measurement in one form, in which the indicator is chosen. {@link RecordMeasurement} applies the rules. */
+@CommandRoute(
+        name = "record-initiative-measurement",
+        summary = "Record a measurement of one of an initiative's indicators",
+        page = "/initiatives/{id}/measurements/new",
+        api = "POST /api/initiatives/{id}/measurements/single",
+        status = HttpStatus.CREATED,
+        notice = "results.measurements.noted")
+@CommandForm(title = "quick.measurement")
+public class RecordInitiativeMeasurement implements FormCommand<Initiative, Measurement> {
+
+    private static final String INDICATOR = "indicator";
+
+    private final TeamAccess team;
+    private final Indicators indicators;
+    private final FormCommands commands;
+    private final CommunityCalendar calendar;
+    private final MessageSource messages;
+
+    RecordInitiativeMeasurement(TeamAccess team, Indicators indicators, FormCommands commands, CommunityCalendar calendar, MessageSource messages) {
+        this.team = team;
+        this.indicators = indicators;
+        this.commands = commands;
+        this.calendar = calendar;
+        this.messages = messages;
+    }
+
+    @Override
+    public Permission permission(Initiative initiative) {
+        return team.permission(initiative);
+    }
+
+    @Override
+    public FormPrefill prefill(Initiative initiative) {
+        return FormPrefill.of(JsonNodeFactory.instance.objectNode().put("day", calendar.today().toString()));
+    }
+
+    @Override
+    public TaskForms.Handed adjust(TaskForms.Handed form, Initiative initiative) {
+        List<FormOption> options = new ArrayList<>();
+        Map<String, String> units = new LinkedHashMap<>();
+        for (Indicator indicator : indicators.all(initiative.id())) {
+            options.add(new FormOption(indicator.id().toString(), indicator.name() + " · " + indicator.unit()));
+            units.put(indicator.id().toString(), indicator.unit());
+        }
+        FormSchema schema = form.schema().withChoice(INDICATOR, options).withUnits("value", INDICATOR, units);
+        return form.offering(options.isEmpty()
+                ? schema.helping(INDICATOR, messages.getMessage("quick.measurement.none", null, LocaleContextHolder.getLocale()))
+                : schema);
+    }
+
+    @Override
+    public Measurement execute(Initiative initiative, FormInput input) {
+        RecordInitiativeMeasurementForm form = input.validate(RecordInitiativeMeasurementForm.class);
+        ObjectNode data = input.data().deepCopy().without(INDICATOR);
+        if (!StringUtils.hasText(form.source())) {
+            data.put("source", indicators.seen(form.indicator()).source());
+        }
+        return commands.submit(RecordMeasurement.class, form.indicator(), data);
+    }
+
+    @Override
+    public String location(Measurement measurement) {
+        return "/api/indicators/" + measurement.indicator() + "/measurements";
+    }
+}

@@ -1,0 +1,10 @@
+package org.hito.results.measurement;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** @param source null for the indicator's usual source */
+public record RecordInitiativeMeasurementForm(UUID indicator, BigDecimal value, LocalDate day, @Nullable String source, @Nullable List<String> evidence) {}
