@@ -1,12 +1,10 @@
 package org.hito.dashboard;
 
 import java.time.Instant;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.hito.council.advisory.Consultations;
 import org.hito.council.advisory.OpinionRequest;
 import org.hito.council.condition.ConditionList;
@@ -17,15 +15,12 @@ import org.hito.council.round.RoundStatus;
 import org.hito.dashboard.next.NextSteps;
 import org.hito.document.Documents;
 import org.hito.identity.People;
-import org.hito.identity.PersonView;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
-import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ActorRegister;
-import org.hito.organisation.register.KindGroup;
 import org.hito.organisation.register.RegisteredActor;
 import org.hito.platform.PageLimit;
 import org.hito.platform.WorkingDays;
@@ -33,17 +28,14 @@ import org.hito.platform.web.Moments;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** An initiative at a glance: what is next and who has it, what was decided and under which conditions, who works on it. */
+/** An initiative at a glance: what is next and who has it, what was decided and under which conditions. */
 @Component
 public class Overview {
 
     private static final int DECISIONS = 5;
 
-    /** One of the team, by the name that people know. */
-    public record Member(String name, TeamRole role) {}
-
     /** @param days since the running phase began, or null where none runs */
-    public record Figures(int actors, Map<KindGroup, Long> byKind, int documents, @Nullable Integer days) {}
+    public record Figures(long actors, int documents, @Nullable Integer days) {}
 
     /**
      * @param steps null for those who do not see running work
@@ -56,7 +48,6 @@ public class Overview {
             List<OpinionRequest> opinions,
             List<FollowedCondition> conditions,
             Map<String, String> roundOf,
-            List<Member> team,
             Figures figures,
             boolean directs) {}
 
@@ -114,7 +105,6 @@ public class Overview {
                         .page(new ConditionList.Filter(initiative.id(), null, true), null, PageLimit.MAX)
                         .items(),
                 roundOf(all),
-                members(members),
                 figures(initiative),
                 members.stream().anyMatch(it -> it.person().equals(reader) && it.role() == TeamRole.DIRECTOR));
     }
@@ -142,28 +132,9 @@ public class Overview {
         return paths;
     }
 
-    private List<Member> members(List<Team.Member> members) {
-        Map<UUID, PersonView> names =
-                people.all(members.stream().map(Team.Member::person).toList());
-        return members.stream()
-                .sorted(java.util.Comparator.comparing(Team.Member::role))
-                .flatMap(it -> Stream.ofNullable(names.get(it.person()))
-                        .map(person -> new Member(person.displayName(), it.role())))
-                .toList();
-    }
-
     private Figures figures(Initiative initiative) {
-        Map<KindGroup, Long> byKind = new EnumMap<>(KindGroup.class);
-        var register = actors.of(initiative.id()).stream()
-                .filter(RegisteredActor::takesPart)
-                .toList();
-        register.forEach(it -> {
-            ActorKind kind = it.actor().kind();
-            if (kind != null) {
-                byKind.merge(kind.group(), 1L, Long::sum);
-            }
-        });
-        return new Figures(register.size(), byKind, documents.count(initiative.id()), days(initiative));
+        long participants = actors.of(initiative.id()).stream().filter(RegisteredActor::takesPart).count();
+        return new Figures(participants, documents.count(initiative.id()), days(initiative));
     }
 
     private @Nullable Integer days(Initiative initiative) {

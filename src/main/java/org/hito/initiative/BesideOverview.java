@@ -2,15 +2,12 @@ package org.hito.initiative;
 
 import java.util.List;
 
-/** What other modules say beside the overview of an initiative: a line each, with the page that says more. */
+/** Lets a module list follow-up work on the overview of an initiative. */
 public interface BesideOverview {
 
-    /**
-     * @param title and note in the reader's language
-     * @param waits whether somebody should look
-     */
-    record Line(String title, String note, String path, boolean waits) {}
+    /** The title and the note are in the reader's language. */
+    record Line(String title, String note, String path) {}
 
-    /** For somebody who sees the initiative. */
+    /** Called for an open initiative that the reader sees. Returns no line if nothing is pending. */
     List<Line> beside(Initiative initiative);
 }

@@ -217,7 +217,7 @@ class QuestionsOfTheMethodTest {
 
     @Test
     void howIsItOrganised() {
-        page(path).contains("Equipo", "Profesional", "Secretaría");
+        page(path + "/direction").contains("Equipo", "Profesional", "Secretaría");
         page(path + "/founding")
                 .contains("Consejo Promotor", "9 de 9 puestos tienen titular", "Dirección", "Grupos de trabajo");
     }

@@ -8,7 +8,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Says on the page of an initiative that it came from elsewhere, and whether its council has confirmed it. */
+/** Shows on the overview that the council has not confirmed an imported initiative. */
 @Component
 @Order(0)
 class ArrivalBeside implements BesideOverview {
@@ -24,11 +24,11 @@ class ArrivalBeside implements BesideOverview {
     @Override
     public List<Line> beside(Initiative initiative) {
         return arrivals.of(initiative.id()).stream()
+                .filter(it -> it.confirmation() != Arrival.Confirmation.CONFIRMED)
                 .map(it -> new Line(
                         text("creation.arrival.title"),
                         text("Confirmation." + it.confirmation()),
-                        "/initiatives/" + initiative.id() + "/arrival",
-                        it.confirmation() != Arrival.Confirmation.CONFIRMED))
+                        "/initiatives/" + initiative.id() + "/arrival"))
                 .toList();
     }
 

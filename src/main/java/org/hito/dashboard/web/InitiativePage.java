@@ -1,7 +1,9 @@
 package org.hito.dashboard.web;
 
 import java.util.List;
+import org.hito.dashboard.OperatingSummary;
 import org.hito.dashboard.Overview;
+import org.hito.dashboard.status.InitiativeHealth;
 import org.hito.initiative.BesideOverview;
 import org.hito.initiative.EndTold;
 import org.hito.initiative.Initiative;
@@ -9,6 +11,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.PlanInSight;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.web.Moments;
 import org.springframework.beans.factory.ObjectProvider;
@@ -24,6 +27,9 @@ class InitiativePage {
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
     private final Overview overview;
+    private final InitiativeHealth health;
+    private final OperatingSummary operating;
+    private final TeamAccess team;
     private final PlanInSight plan;
     private final Moments moments;
     private final ObjectProvider<BesideOverview> beside;
@@ -33,6 +39,9 @@ class InitiativePage {
             InitiativeAccess access,
             InitiativeFrames frames,
             Overview overview,
+            InitiativeHealth health,
+            OperatingSummary operating,
+            TeamAccess team,
             PlanInSight plan,
             Moments moments,
             ObjectProvider<BesideOverview> beside,
@@ -40,6 +49,9 @@ class InitiativePage {
         this.access = access;
         this.frames = frames;
         this.overview = overview;
+        this.health = health;
+        this.operating = operating;
+        this.team = team;
         this.plan = plan;
         this.moments = moments;
         this.beside = beside;
@@ -52,6 +64,10 @@ class InitiativePage {
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("phases", frames.line(initiative));
         model.addAttribute("glance", overview.of(initiative));
+        model.addAttribute("health", health.of(initiative.id()));
+        OperatingSummary.View summary = operating.of(initiative).orElse(null);
+        model.addAttribute("operating", summary);
+        model.addAttribute("records", summary != null && team.records(initiative));
         model.addAttribute("today", moments.today());
         List<PlanInSight.Dates> dates = plan.of(initiative);
         model.addAttribute("dates", dates);
@@ -59,7 +75,7 @@ class InitiativePage {
         model.addAttribute("held", initiative.status() == InitiativeStatus.ON_HOLD);
         boolean closed = initiative.status() == InitiativeStatus.CLOSED;
         model.addAttribute("closed", closed);
-        model.addAttribute("beside", beside(initiative, closed));
+        model.addAttribute("beside", closed ? List.of() : beside(initiative));
         model.addAttribute(
                 "end",
                 closed
@@ -71,11 +87,9 @@ class InitiativePage {
         return "portfolio/initiative";
     }
 
-    /** Nothing is missing any more once the initiative is over. */
-    private List<BesideOverview.Line> beside(Initiative initiative, boolean closed) {
+    private List<BesideOverview.Line> beside(Initiative initiative) {
         return beside.orderedStream()
                 .flatMap(it -> it.beside(initiative).stream())
-                .filter(it -> !closed || !it.waits())
                 .toList();
     }
 

@@ -5,14 +5,13 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.initiative.BesideOverview;
 import org.hito.initiative.Initiative;
-import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.OpenAtEnd;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Beside the overview of an initiative stands how many commitments were kept, and of how many nobody knows yet. */
+/** Lists the commitments whose outcome is unknown, on the overview and when an initiative closes. */
 @Component
 @Order(2)
 class CommitmentsBeside implements BesideOverview, OpenAtEnd {
@@ -27,16 +26,11 @@ class CommitmentsBeside implements BesideOverview, OpenAtEnd {
 
     @Override
     public List<Line> beside(Initiative initiative) {
-        List<FollowedCommitment> all = commitments.of(initiative.id());
-        if (all.isEmpty()) {
+        long open = count(commitments.of(initiative.id()), CommitmentStanding.TO_TELL);
+        if (open == 0) {
             return List.of();
         }
-        long open = initiative.status() == InitiativeStatus.CLOSED ? 0 : count(all, CommitmentStanding.TO_TELL);
-        String note = open > 0
-                ? text("commitment.to-tell", open)
-                : text("commitment.kept.of", count(all, CommitmentStanding.KEPT), all.size());
-        return List.of(
-                new Line(text("commitment.title"), note, "/initiatives/" + initiative.id() + "/commitments", open > 0));
+        return List.of(new Line(text("commitment.title"), text("commitment.to-tell", open), "/initiatives/" + initiative.id() + "/commitments"));
     }
 
     /** One line for those that run and one for those of which nobody has said what became of them; each names who made them. */

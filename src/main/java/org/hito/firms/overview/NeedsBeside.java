@@ -9,7 +9,6 @@ import org.hito.initiative.BesideOverview;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
-import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.OpenAtEnd;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -34,18 +33,11 @@ class NeedsBeside implements BesideOverview, OpenAtEnd {
     @Override
     public List<Line> beside(Initiative initiative) {
         Sight sight = access.sight(initiative);
-        boolean reads = sight == Sight.TEAM || sight == Sight.AUDIT;
-        boolean closed = initiative.status() == InitiativeStatus.CLOSED;
-        int noted = closed ? needs.of(initiative.id()).size() : 0;
-        if (!reads || closed && noted == 0) {
+        int open = sight == Sight.TEAM || sight == Sight.AUDIT ? open(initiative.id()).size() : 0;
+        if (open == 0) {
             return List.of();
         }
-        int open = closed ? 0 : open(initiative.id()).size();
-        return List.of(new Line(
-                text("business.needs.title"),
-                closed ? text("business.needs.noted", noted) : text("business.needs.open", open),
-                "/initiatives/" + initiative.id() + "/needs",
-                open > 0));
+        return List.of(new Line(text("business.needs.title"), text("business.needs.open", open), "/initiatives/" + initiative.id() + "/needs"));
     }
 
     @Override

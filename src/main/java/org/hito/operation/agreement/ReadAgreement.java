@@ -137,27 +137,16 @@ public class ReadAgreement implements BesideOverview {
 
     @Override
     public List<Line> beside(Initiative initiative) {
-        Optional<Agreement> text = agreements.last(initiative.id());
-        boolean over = initiative.status() == InitiativeStatus.CLOSED;
-        if (text.isEmpty()
-                && (over || !initiative.milestone(Phase.STRUCTURING).status().approved())) {
-            return List.of();
+        String path = "/initiatives/" + initiative.id() + "/agreement";
+        if (agreements.last(initiative.id()).isEmpty()) {
+            return initiative.milestone(Phase.STRUCTURING).status().approved()
+                    ? List.of(new Line(text("agreement.title"), text("agreement.unwritten"), path))
+                    : List.of();
         }
         List<String> missing = List.copyOf(missing(initiative.id()).values());
-        return List.of(new Line(
-                text("agreement.title"),
-                text.isEmpty()
-                        ? text("agreement.unwritten")
-                        : over && !missing.isEmpty() ? text("agreement.missed.some") : told(missing),
-                "/initiatives/" + initiative.id() + "/agreement",
-                !over && (text.isEmpty() || !missing.isEmpty())));
-    }
-
-    private String told(List<String> missing) {
         String names = missing.stream().limit(NAMED).collect(Collectors.joining(", "));
-        return missing.isEmpty()
-                ? text("agreement.all-signed")
-                : text("agreement.some-missing", names, Math.max(0, missing.size() - NAMED));
+        String note = text("agreement.some-missing", names, Math.max(0, missing.size() - NAMED));
+        return missing.isEmpty() ? List.of() : List.of(new Line(text("agreement.title"), note, path));
     }
 
     private String text(String key, Object... args) {

@@ -143,15 +143,11 @@ public class ReadFoundings implements BesideOverview {
 
     @Override
     public List<Line> beside(Initiative initiative) {
-        if (foundings.of(initiative.id()).isEmpty()) {
+        List<String> missing = foundings.of(initiative.id()).isEmpty() ? List.of() : soFar.missing(initiative.id());
+        if (missing.isEmpty()) {
             return List.of();
         }
-        List<String> missing = soFar.missing(initiative.id());
-        return List.of(new Line(
-                text("founding.title"),
-                missing.isEmpty() ? text("founding.all-there") : text("founding.some-missing", missing.size()),
-                "/initiatives/" + initiative.id() + "/founding",
-                !missing.isEmpty()));
+        return List.of(new Line(text("founding.title"), text("founding.some-missing", missing.size()), "/initiatives/" + initiative.id() + "/founding"));
     }
 
     private String text(String key, Object... args) {

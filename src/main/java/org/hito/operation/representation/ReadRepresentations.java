@@ -4,10 +4,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.initiative.BesideOverview;
-import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.OpenAtEnd;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.past.Past;
@@ -19,7 +16,7 @@ import org.springframework.stereotype.Component;
 /** The register for whoever sees the initiative: its team, the members of its bodies and the auditor. */
 @Component
 @Order(3)
-public class ReadRepresentations implements BesideOverview, OpenAtEnd, SubjectLoader<Representation> {
+public class ReadRepresentations implements OpenAtEnd, SubjectLoader<Representation> {
 
     private final InitiativeAccess access;
     private final TeamAccess team;
@@ -75,19 +72,6 @@ public class ReadRepresentations implements BesideOverview, OpenAtEnd, SubjectLo
     @Override
     public UUID initiative(Representation representation) {
         return representation.initiative();
-    }
-
-    @Override
-    public List<Line> beside(Initiative initiative) {
-        int number = representations.of(initiative.id()).size();
-        if (number == 0 && initiative.status() == InitiativeStatus.CLOSED) {
-            return List.of();
-        }
-        return List.of(new Line(
-                text("representation.title"),
-                text("representation.number", number),
-                "/initiatives/" + initiative.id() + "/representation",
-                false));
     }
 
     @Override

@@ -22,36 +22,45 @@ public record Funding(
         @Nullable Coverage coverage,
         List<BySource> sources,
         List<Contribution> contributions,
-        List<Contribution> late) {
+        List<Contribution> late,
+        List<CurrencyTotals> totals) {
 
     public record BySource(ContributionSource source, String currency, Sum sum) {}
 
     /** @param ended contributions whose project or initiative has ended: what of them is not here is promised no more */
     static Funding of(@Nullable ResourcePlan plan, List<Contribution> contributions, Set<UUID> ended, LocalDate today) {
+        FundingSummary summary = FundingSummary.of(plan, contributions, ended, today);
         return new Funding(
                 plan,
                 plan == null ? null : Coverage.of(plan, contributions),
-                contributions.stream()
-                        .map(Contribution::currency)
-                        .distinct()
-                        .sorted()
-                        .flatMap(it -> bySource(it, contributions, ended))
-                        .toList(),
+                bySource(contributions, ended),
                 contributions,
-                contributions.stream()
-                        .filter(it -> !ended.contains(it.id()) && it.late(today))
-                        .sorted((a, b) -> String.valueOf(a.due()).compareTo(String.valueOf(b.due())))
-                        .toList());
+                summary.overdue(),
+                summary.totals());
+    }
+
+    /** Like {@link #sources}, without project funds. */
+    public List<BySource> operatingSources() {
+        return bySource(among(contributions, Set.of()), Set.of());
     }
 
     /** The same sums, and of the contributions to projects those to these projects. */
     Funding listing(Set<UUID> seen) {
-        return new Funding(plan, coverage, sources, among(contributions, seen), among(late, seen));
+        return new Funding(plan, coverage, sources, among(contributions, seen), among(late, seen), totals);
     }
 
     private static List<Contribution> among(List<Contribution> all, Set<UUID> projects) {
         return all.stream()
                 .filter(it -> it.project() == null || projects.contains(it.project()))
+                .toList();
+    }
+
+    private static List<BySource> bySource(List<Contribution> contributions, Set<UUID> ended) {
+        return contributions.stream()
+                .map(Contribution::currency)
+                .distinct()
+                .sorted()
+                .flatMap(it -> bySource(it, contributions, ended))
                 .toList();
     }
 

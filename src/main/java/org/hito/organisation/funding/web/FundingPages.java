@@ -98,7 +98,7 @@ class FundingPages {
     /** One picture for each currency: amounts of two are never put side by side. */
     private Map<String, List<Point>> sources(Funding found) {
         Map<String, List<Point>> byCurrency = new TreeMap<>();
-        found.sources().forEach(it -> byCurrency
+        found.operatingSources().forEach(it -> byCurrency
                 .computeIfAbsent(it.currency(), currency -> new ArrayList<>())
                 .add(point("ContributionSource." + it.source(), it.sum().promised(), it.currency())));
         return byCurrency;

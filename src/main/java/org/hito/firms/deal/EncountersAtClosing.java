@@ -3,14 +3,10 @@ package org.hito.firms.deal;
 import java.util.List;
 import java.util.UUID;
 import org.hito.firms.encounter.Encounter;
-import org.hito.firms.encounter.EncounterStatus;
 import org.hito.firms.encounter.Encounters;
 import org.hito.firms.encounter.GuestAnswer;
 import org.hito.firms.question.AskFirm;
 import org.hito.firms.question.Asked;
-import org.hito.initiative.BesideOverview;
-import org.hito.initiative.Initiative;
-import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.OpenAtEnd;
 import org.hito.platform.web.Moments;
 import org.springframework.context.MessageSource;
@@ -18,39 +14,21 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Beside the overview of an initiative stands how many encounters are ahead, for those who read them. */
+/** Lists the open events that must be settled when an initiative closes. */
 @Component
 @Order(2)
-class EncountersBeside implements BesideOverview, OpenAtEnd {
+class EncountersAtClosing implements OpenAtEnd {
 
     private final Encounters encounters;
     private final AskFirm ask;
     private final Moments moments;
     private final MessageSource messages;
 
-    EncountersBeside(Encounters encounters, AskFirm ask, Moments moments, MessageSource messages) {
+    EncountersAtClosing(Encounters encounters, AskFirm ask, Moments moments, MessageSource messages) {
         this.encounters = encounters;
         this.ask = ask;
         this.moments = moments;
         this.messages = messages;
-    }
-
-    @Override
-    public List<Line> beside(Initiative initiative) {
-        if (!encounters.sees(initiative.id())) {
-            return List.of();
-        }
-        return List.of(new Line(
-                text("encounter.title"),
-                initiative.status() == InitiativeStatus.CLOSED
-                        ? text("encounter.held", held(initiative.id()))
-                        : text(
-                                "encounter.ahead",
-                                encounters.of(initiative.id()).stream()
-                                        .filter(encounters::awaited)
-                                        .count()),
-                "/initiatives/" + initiative.id() + "/encounters",
-                false));
     }
 
     @Override
@@ -69,12 +47,6 @@ class EncountersBeside implements BesideOverview, OpenAtEnd {
                 .map(guest -> guest.firm().name())
                 .toList();
         return toCall.isEmpty() ? open : open + ". " + text("encounter.open.to-call", String.join(", ", toCall));
-    }
-
-    private long held(UUID initiative) {
-        return encounters.of(initiative).stream()
-                .filter(it -> it.status() == EncounterStatus.TOOK_PLACE)
-                .count();
     }
 
     private String text(String key, Object... args) {

@@ -3,37 +3,23 @@ package org.hito.firms.network;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.initiative.BesideOverview;
-import org.hito.initiative.Initiative;
-import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.OpenAtEnd;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Beside the overview of an initiative stands how many networks its firms form; when it ends, somebody else accompanies them. */
+/** Lists the active networks that must be settled when an initiative closes. */
 @Component
 @Order(2)
-class NetworksBeside implements BesideOverview, OpenAtEnd {
+class NetworksAtClosing implements OpenAtEnd {
 
     private final FirmNetworks networks;
     private final MessageSource messages;
 
-    NetworksBeside(FirmNetworks networks, MessageSource messages) {
+    NetworksAtClosing(FirmNetworks networks, MessageSource messages) {
         this.networks = networks;
         this.messages = messages;
-    }
-
-    @Override
-    public List<Line> beside(Initiative initiative) {
-        return List.of(new Line(
-                text("firm-network.title"),
-                initiative.status() == InitiativeStatus.CLOSED
-                        ? text("firm-network.had", networks.of(initiative.id()).size())
-                        : text("firm-network.number", active(initiative.id()).count()),
-                "/initiatives/" + initiative.id() + "/networks",
-                false));
     }
 
     @Override

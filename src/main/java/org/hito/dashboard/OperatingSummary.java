@@ -1,0 +1,80 @@
+package org.hito.dashboard;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.initiative.ClosedDossiers;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeStatus;
+import org.hito.operation.plan.YearAction;
+import org.hito.operation.year.RunningYear;
+import org.hito.operation.year.RunningYears;
+import org.hito.results.reading.ReadIndicator;
+import org.hito.results.reading.ReadIndicators;
+import org.hito.results.reading.Reading;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** The running year and the indicators of an initiative, as its overview shows them. */
+@Component
+public class OperatingSummary {
+
+    private static final int ACTIONS = 3;
+    private static final int INDICATORS = 4;
+    private static final List<Reading> WORST_FIRST =
+            List.of(Reading.OFF_COURSE, Reading.BEHIND, Reading.ON_COURSE, Reading.NO_DATA);
+
+    /**
+     * @param running null if no year is running, or if the reader is recused from it
+     * @param actions the unfinished actions that are due first
+     * @param indicators the indicators with the worst readings
+     */
+    public record View(
+            @Nullable RunningYear running,
+            List<YearAction> actions,
+            List<ReadIndicator> indicators,
+            long indicatorsOnTarget,
+            int indicatorCount) {}
+
+    private final RunningYears years;
+    private final ReadIndicators indicators;
+    private final InitiativeAccess access;
+    private final ClosedDossiers recusals;
+
+    OperatingSummary(RunningYears years, ReadIndicators indicators, InitiativeAccess access, ClosedDossiers recusals) {
+        this.years = years;
+        this.indicators = indicators;
+        this.access = access;
+        this.recusals = recusals;
+    }
+
+    /** Empty during creation and after closing. The caller has checked that the reader sees the initiative. */
+    public Optional<View> of(Initiative initiative) {
+        if (initiative.phase() != null || initiative.status() == InitiativeStatus.REGISTERED || !initiative.status().open()) {
+            return Optional.empty();
+        }
+        UUID id = initiative.id();
+        boolean recused = access.sight(initiative) == InitiativeAccess.Sight.BODY && recusals.areClosed(id);
+        RunningYear year = recused ? null : years.of(List.of(id)).get(id);
+        List<ReadIndicator> readings = indicators.latest(List.of(id)).getOrDefault(id, List.of());
+        return Optional.of(new View(
+                year,
+                year == null ? List.of() : dueFirst(year.actions()),
+                readings.stream()
+                        .sorted(Comparator.comparing(it -> WORST_FIRST.indexOf(it.reading())))
+                        .limit(INDICATORS)
+                        .toList(),
+                readings.stream().filter(it -> it.reading() == Reading.ON_COURSE).count(),
+                readings.size()));
+    }
+
+    private static List<YearAction> dueFirst(List<YearAction> actions) {
+        return actions.stream()
+                .filter(it -> !it.done())
+                .sorted(Comparator.comparing(YearAction::end))
+                .limit(ACTIONS)
+                .toList();
+    }
+}
