@@ -47,7 +47,7 @@ class DemoNeeds {
         commands.submit(RecordOutcome.class, need(initiative, beginning), data);
     }
 
-    /** @param data answers to the form, what helped by its name */
+    /** @param data answers to the form, what helped by its name, or NOTHING */
     void step(UUID initiative, ObjectNode data, LocalDate day) {
         String name = data.path(HELPED).asString();
         data.put("reachedOn", day.toString())
@@ -60,7 +60,7 @@ class DemoNeeds {
     private static String chosen(TaskForms.Handed handed, String field, Predicate<String> label) {
         return handed.schema().field(field).stream()
                 .flatMap(it -> it.options().stream())
-                .filter(it -> label.test(it.label()))
+                .filter(it -> label.test(it.label()) || label.test(it.value()))
                 .map(FormOption::value)
                 .findFirst()
                 .orElseThrow();
