@@ -5,6 +5,7 @@ import static org.hito.journey.StatusOracle.NONE;
 import static org.hito.journey.StatusOracle.OFF;
 import static org.hito.journey.StatusOracle.ON;
 import static org.hito.journey.StatusOracle.RISK;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
+import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
@@ -24,6 +26,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.context.ActiveProfiles;
+import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.JsonNode;
 
 /** Levels, money and read rules of the status. The tests move the clock by months, so they have their own database. */
@@ -40,6 +43,9 @@ class InitiativeStatusIT {
 
     @Autowired
     As as;
+
+    @Autowired
+    MockMvc mvc;
 
     @Autowired
     MovableClock clock;
@@ -70,7 +76,7 @@ class InitiativeStatusIT {
     }
 
     @Test
-    void theDemonstrationHasTheSameMixOfLevelsForEveryReader() {
+    void theDemonstrationHasTheSameMixOfLevelsAndWorkingLinksForEveryReader() {
         ApiClient client = new ApiClient(port, as);
         Set<String> overall = new TreeSet<>();
         for (String reader : List.of("director", "auditor", "chair", "advisor1")) {
@@ -84,6 +90,9 @@ class InitiativeStatusIT {
                 JsonNode status = client.get(reader, "/api/initiatives/" + id + "/status").must(200).body();
                 assertThat(row.path("health")).isEqualTo(status);
                 assertThat(levels(status)).as("%s: %s", reader, status).isEqualTo(new StatusOracle(client, calendar, id).levels());
+                for (String url : status.findValuesAsString("url")) {
+                    Answer.of(mvc, 200, get(url).with(as.visitor(reader)));
+                }
                 overall.add(status.path("overall").asString());
             }
         }
@@ -130,11 +139,11 @@ class InitiativeStatusIT {
         String round = new Player(life.client()).newestRound(life.id());
         life.client().post("council2", "/api/rounds/" + round + "/recusals", Map.of("grounds", "Mi firma es parte")).must(200);
 
-        assertThat(status(life, "council1").toString()).contains("/actions/");
-        assertThat(overview(life, "council1")).contains("/actions/", "year-title").doesNotContain("/expenses/new");
+        assertThat(status(life, "council1").toString()).contains("#action-");
+        assertThat(overview(life, "council1")).contains("#action-", "year-title").doesNotContain("/expenses/new");
         assertThat(levels(status(life, "council2"))).containsEntry("PLAN", OFF);
         assertThat(status(life, "council2").toString()).doesNotContain("/years/");
-        assertThat(overview(life, "council2")).contains("health-title").doesNotContain("/actions/", "year-title");
+        assertThat(overview(life, "council2")).contains("health-title").doesNotContain("#action-", "year-title");
         assertThat(overview(life, "director")).contains("/expenses/new", "/measurements/new");
     }
 

@@ -77,7 +77,7 @@ final class AlertFinder {
             }
         }
         for (YearAction action : facts.actions()) {
-            String page = url + "/actions/" + action.id();
+            String page = url + "#action-" + action.id();
             if (action.late(today)) {
                 addIfPast(Signal.ACTION_OVERDUE, action.end(), ReadRule.YEAR, page, action.name());
             } else if (action.ahead()) {

@@ -65,9 +65,8 @@ class InitiativePage {
         model.addAttribute("phases", frames.line(initiative));
         model.addAttribute("glance", overview.of(initiative));
         model.addAttribute("health", health.of(initiative.id()));
-        OperatingSummary.View summary = operating.of(initiative).orElse(null);
-        model.addAttribute("operating", summary);
-        model.addAttribute("records", summary != null && team.records(initiative));
+        model.addAttribute("operating", operating.of(initiative).orElse(null));
+        model.addAttribute("records", team.records(initiative));
         model.addAttribute("today", moments.today());
         List<PlanInSight.Dates> dates = plan.of(initiative);
         model.addAttribute("dates", dates);
