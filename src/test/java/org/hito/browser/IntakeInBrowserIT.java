@@ -35,7 +35,7 @@ class IntakeInBrowserIT {
             director.page.fill("input[name=name]", "Compra conjunta de empaques");
             director.page.locator(NEXT).focus();
             director.key("Enter");
-            assertThat(open(director)).isEqualTo("Para quién");
+            assertThat(open(director)).isEqualTo("Beneficiarios");
             assertThat(director.page.evaluate("document.activeElement.querySelector('legend').innerText"))
                     .asString()
                     .contains("Paso 2 de 5");
@@ -45,7 +45,7 @@ class IntakeInBrowserIT {
             assertThat(open(director)).isEqualTo("Qué se espera");
             assertThat(director.page.locator(".hf-row:visible").count()).isEqualTo(2);
             director.page.goBack();
-            assertThat(open(director)).isEqualTo("Para quién");
+            assertThat(open(director)).isEqualTo("Beneficiarios");
             director.page.fill("textarea[name=bottleneck]", "Los empaques llegan tarde y caros.");
             director.press("button[name=_action][value=draft]");
 
