@@ -28,11 +28,11 @@ class OperationMenu {
 
     @Bean
     SectionPage agreementSectionPage() {
-        return SectionPage.of(InitiativeSection.GOVERNANCE, 50, "agreement.title", "/agreement").when(reader -> reader.initiative().milestone(Phase.STRUCTURING).status().approved());
+        return SectionPage.of(InitiativeSection.GOVERNANCE, 50, "menu.initiative.agreement", "/agreement").when(reader -> reader.initiative().milestone(Phase.STRUCTURING).status().approved());
     }
 
     @Bean
     SectionPage representationSectionPage() {
-        return SectionPage.of(InitiativeSection.GOVERNANCE, 70, "representation.title", "/representation");
+        return SectionPage.of(InitiativeSection.GOVERNANCE, 70, "menu.initiative.representation", "/representation");
     }
 }

@@ -49,11 +49,11 @@ class IncidentTest {
         String sound = jdbc.queryForObject("SELECT handler_cfg_ FROM act_ru_job WHERE id_ = ?", String.class, job);
         jdbc.update("UPDATE act_ru_job SET handler_cfg_ = 'Nowhere' WHERE id_ = ?", job);
         for (int i = 0; i < TRIES; i++) {
-            assertThat(page("admin", "/")).as("after " + i + " tries").doesNotContain("href=\"/incidents\"");
+            assertThat(homeWithoutMenu()).as("after " + i + " tries").doesNotContain("href=\"/incidents\"");
             assertThat(executor.run(job)).isFalse();
         }
 
-        assertThat(page("admin", "/")).contains("href=\"/incidents\"");
+        assertThat(homeWithoutMenu()).contains("href=\"/incidents\"");
         assertThat(page("admin", "/incidents")).contains("Plazo vencido", "/incidents/" + job + "/retry");
         assertThat(page("auditor", "/incidents")).contains("Plazo vencido").doesNotContain("/retry");
         assertThat(Answer.of(mvc, 403, get("/incidents").with(as.visitor("director"))))
@@ -67,7 +67,7 @@ class IncidentTest {
 
         assertThat(Answer.of(mvc, 200, get(round).with(as.visitor(council.chair()))))
                 .doesNotContain(stuck);
-        assertThat(page("admin", "/")).doesNotContain("href=\"/incidents\"");
+        assertThat(homeWithoutMenu()).doesNotContain("href=\"/incidents\"");
         assertThat(executor.run(job)).isTrue();
         assertThat(scene.last(council).number()).isEqualTo(2);
         Answer.of(mvc, 404, post("/api/incidents/" + job + "/retry").with(as.person("admin")));
@@ -75,5 +75,10 @@ class IncidentTest {
 
     private String page(String person, String path) {
         return Answer.of(mvc, 200, get(path).with(as.visitor(person)));
+    }
+
+    private String homeWithoutMenu() {
+        String home = page("admin", "/");
+        return home.substring(home.indexOf("<main"));
     }
 }

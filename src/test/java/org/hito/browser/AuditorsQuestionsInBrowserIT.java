@@ -71,7 +71,6 @@ class AuditorsQuestionsInBrowserIT {
         follow("Quién aprobó, con qué votos y papeles");
         follow(DECISION);
         assertThat(auditor.text()).contains("Aprobado con condiciones", "Con qué papeles se decidió", "Expediente");
-        follow("Leer la votación completa");
         assertThat(auditor.text()).contains("Beatriz Ochoa Salazar", "Aprobar");
     }
 

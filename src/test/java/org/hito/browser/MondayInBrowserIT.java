@@ -11,7 +11,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** What a director asks on a Monday morning is answered by the start page, or one click from it. */
+/** What a director asks on a Monday morning is answered by the start page, or within three clicks of it. */
 @BrowserTest
 class MondayInBrowserIT {
 
@@ -36,38 +36,40 @@ class MondayInBrowserIT {
             director.open("/");
 
             assertThat(late).isNotEmpty().allSatisfy(it -> assertThat(director.page
-                            .locator(".initiatives > li:has-text('%s')".formatted(it))
+                            .locator(".status-list > li:has-text('%s')".formatted(it))
                             .innerText())
                     .containsPattern("[1-9]\\d* días? hábil(es)? de retraso"));
         }
     }
 
     @Test
-    void theOtherSixQuestionsTakeOneClick() {
+    void theOtherSixQuestionsTakeAtMostThreeClicks() {
         try (Visitor director = director()) {
             assertThat(click(director, "/calendar")).as("due this month").contains("Hoy");
             assertThat(director.page.locator(".month .dated").count()).isPositive();
 
-            assertThat(click(director, "/cockpit/council"))
+            assertThat(click(director, "/councils", "/cockpit/council"))
                     .as("for the next council")
                     .containsAnyOf("Listo para presentar", "Todavía falta algo", "Ante el consejo");
 
-            assertThat(click(director, "/cockpit"))
+            assertThat(click(director, "/initiatives", "/cockpit"))
                     .as("money received of what was promised, spent and needed")
                     .containsPattern("[\\d.,]+( M| mil)? de [\\d.,]+.* COP\\s+.*gastado.*necesit");
 
-            click(director, "/plan?longer=true");
+            String inCreation = jdbc.queryForObject("SELECT id::text FROM initiative WHERE demo AND name LIKE 'Turismo%'", String.class);
+            click(director, "/initiatives/" + inCreation, "/dossier", "/plan");
+            director.open(director.path() + "?longer=true");
             List<String> moves = director.page.locator("#plan-moves tbody th").allInnerTexts();
             assertThat(moves).as("what slips").isNotEmpty().endsWith("M4");
 
-            click(director, "/lately");
+            click(director, "/initiatives", "/lately");
             assertThat(director.page.locator(".timeline > li").count())
                     .as("done last week")
                     .isPositive();
 
-            director.open("/");
+            click(director, "/reports");
             Download report =
-                    director.page.waitForDownload(() -> director.page.click("main a[href^='/cockpit/report']"));
+                    director.page.waitForDownload(() -> director.page.click("main button[value=pdf]"));
             assertThat(report.suggestedFilename()).endsWith(".pdf");
         }
     }
@@ -77,9 +79,12 @@ class MondayInBrowserIT {
     }
 
     /** From the start page. */
-    private static String click(Visitor director, String link) {
-        director.open("/").press("main a[href$='" + link + "']");
-        assertThat(director.path()).endsWith(link);
+    private static String click(Visitor director, String... links) {
+        director.open("/");
+        for (String link : links) {
+            director.press("a[href$='" + link + "']:visible");
+            assertThat(director.path()).endsWith(link);
+        }
         return director.text();
     }
 }

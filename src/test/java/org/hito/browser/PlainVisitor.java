@@ -61,6 +61,25 @@ final class PlainVisitor {
         return at.getPath();
     }
 
+    /** The targets of the links inside elements of this CSS class. */
+    List<String> links(String cssClass) {
+        return all(page, "nav", "div", "ul")
+                .filter(it -> (" " + it.getAttributeValue("class") + " ").contains(" " + cssClass + " "))
+                .flatMap(it -> all(it, "a"))
+                .map(it -> HtmlUtils.htmlUnescape(it.getAttributeValue("href")))
+                .toList();
+    }
+
+    /** The text of the page without its header and navigation. */
+    String content() {
+        return all(page, "div", "article")
+                .filter(it -> "page".equals(it.getAttributeValue("id")))
+                .flatMap(it -> it.getChildrenOfType(Element.class).stream())
+                .filter(it -> !List.of("header", "nav").contains(it.getElementName()))
+                .map(PlainVisitor::text)
+                .collect(Collectors.joining());
+    }
+
     /** The form that the page is about. */
     PlainForm form() {
         return form(it -> all(it, "div").anyMatch(field -> "form-fields".equals(field.getAttributeValue("id"))));

@@ -68,6 +68,9 @@ class BelowPathIT {
             crawler.crawl(as.session(person), List.of("/", "/public"));
         }
 
+        // only a form leads to the report download
+        crawler.crawl(as.session("director"), List.of("/cockpit/report/making?mine=true"));
+
         assertThat(crawler.faults()).isEmpty();
         assertThat(crawler.requested())
                 .hasSizeGreaterThan(150)
