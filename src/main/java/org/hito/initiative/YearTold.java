@@ -1,7 +1,6 @@
 package org.hito.initiative;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 
 /** What an initiative that operates does this year; told by the module that runs its years. */
@@ -22,7 +21,4 @@ public interface YearTold {
 
     /** Actions of the running year that are not done. */
     List<OwnedAction> toDo(UUID initiative);
-
-    /** How the running year goes, in a few words; nothing where none runs. For somebody who sees the initiative. */
-    Optional<String> now(UUID initiative);
 }

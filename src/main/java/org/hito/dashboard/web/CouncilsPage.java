@@ -9,6 +9,7 @@ import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStatus;
+import org.hito.initiative.InitiativeList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -21,19 +22,24 @@ class CouncilsPage {
 
     private static final int VOTES = 10;
     private static final int RECENT = 5;
+    private static final int INITIATIVES = 8;
 
     private final SessionSchedule schedule;
     private final RoundList rounds;
     private final MinutesList minutes;
     private final Bodies bodies;
     private final DecisionRegister decisions;
+    private final InitiativeList initiatives;
+    private final InitiativeRows rows;
 
-    CouncilsPage(SessionSchedule schedule, RoundList rounds, MinutesList minutes, Bodies bodies, DecisionRegister decisions) {
+    CouncilsPage(SessionSchedule schedule, RoundList rounds, MinutesList minutes, Bodies bodies, DecisionRegister decisions, InitiativeList initiatives, InitiativeRows rows) {
         this.schedule = schedule;
         this.rounds = rounds;
         this.minutes = minutes;
         this.bodies = bodies;
         this.decisions = decisions;
+        this.initiatives = initiatives;
+        this.rows = rows;
     }
 
     @GetMapping("/councils")
@@ -44,6 +50,7 @@ class CouncilsPage {
         List<Minutes> latest = minutes.page(new MinutesList.Filter(null, null, null), null, RECENT).items();
         model.addAttribute("minutes", latest);
         model.addAttribute("councilNames", bodies.names(latest.stream().map(Minutes::body).toList()));
+        model.addAttribute("initiatives", rows.worstFirst(initiatives.first(INITIATIVES)));
         return "portfolio/councils";
     }
 }

@@ -1,46 +1,27 @@
 package org.hito.dashboard.web;
 
-import org.hito.dashboard.Delay;
-import org.hito.identity.People;
-import org.hito.identity.Role;
-import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.InitiativeList;
 import org.hito.initiative.InitiativeList.Filter;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Phase;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.platform.PhaseLine;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** Which initiatives there are, where in their life they stand, and which are late. */
+/** The list of initiatives as a table. {@code /cockpit} shows the same list as a timeline. */
 @Controller
 class InitiativesPage {
 
-    /**
-     * An initiative in a list.
-     *
-     * @param phases null where the reader may know its name only
-     * @param lateBy working days
-     * @param year how the running year goes, or null where that is not told
-     * @param asks whether the reader can ask from here what a longer phase would move
-     */
-    record Line(InitiativeList.Row row, @Nullable PhaseLine phases, int lateBy, boolean asks, @Nullable String year) {}
-
     private final InitiativeList list;
-    private final InitiativeFrames frames;
-    private final Delay delay;
-    private final People people;
+    private final InitiativeRows rows;
 
-    InitiativesPage(InitiativeList list, InitiativeFrames frames, Delay delay, People people) {
+    InitiativesPage(InitiativeList list, InitiativeRows rows) {
         this.list = list;
-        this.frames = frames;
-        this.delay = delay;
-        this.people = people;
+        this.rows = rows;
     }
 
     @GetMapping("/initiatives")
@@ -58,16 +39,9 @@ class InitiativesPage {
         model.addAttribute("filtered", !filter.equals(Filter.ALL));
         model.addAttribute("statuses", InitiativeStatus.values());
         model.addAttribute("phases", Phase.values());
-        model.addAttribute("mayRegister", people.current().has(Role.DIRECTOR));
         model.addAttribute("namesOnly", namesOnly(page));
-        model.addAttribute("page", page.map(this::line));
+        model.addAttribute("page", page.with(rows::of));
         return "portfolio/initiatives";
-    }
-
-    private Line line(InitiativeList.Row row) {
-        return row.whole()
-                ? new Line(row, frames.line(row), delay.of(row), false, null)
-                : new Line(row, null, 0, false, null);
     }
 
     private static boolean namesOnly(PageOf<InitiativeList.Row> page) {

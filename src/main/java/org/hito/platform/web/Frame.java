@@ -134,6 +134,15 @@ public class Frame {
                 .toUriString();
     }
 
+    /** Another view of this list, with the same filters and from its first page. */
+    public String withFilters(String path) {
+        return UriComponentsBuilder.fromPath(path)
+                .query(request.getQueryString())
+                .replaceQueryParam("after")
+                .build()
+                .toUriString();
+    }
+
     /** The day as of which this page tells, if that is not today. */
     public @Nullable LocalDate getAsOf() {
         Instant past = PastMoment.read();

@@ -63,11 +63,6 @@ public class MyTasks implements InboxCount {
             Instant created,
             @Nullable Instant due) {
 
-        /** For a page that tells its day elsewhere. */
-        public TaskView undated() {
-            return new TaskView(id, definition, name, subject, form, initiative, project, assignee, created, null);
-        }
-
         /** What it is about, in one line: wherever tasks are listed, this stands below their name. */
         public String about() {
             return new Thing(subject, project, initiative).said();

@@ -68,7 +68,6 @@ class CockpitPage {
                         .distinct()
                         .toList());
         model.addAttribute("ticks", axis.ticks());
-        model.addAttribute("today", calendar.today());
         model.addAttribute("todayAt", axis.at(calendar.today()));
         model.addAttribute(
                 "lateOnes", lines.stream().filter(it -> it.lateBy() > 0).count());

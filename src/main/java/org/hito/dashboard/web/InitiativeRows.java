@@ -1,0 +1,63 @@
+package org.hito.dashboard.web;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.dashboard.Delay;
+import org.hito.dashboard.status.Health;
+import org.hito.dashboard.status.InitiativeHealth;
+import org.hito.dashboard.status.Level;
+import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.InitiativeList;
+import org.hito.platform.PhaseLine;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Adds status and progress to the initiatives of a list. */
+@Component
+class InitiativeRows {
+
+    /**
+     * @param phases null if the reader may see only the name; so is {@code health}
+     * @param lateBy working days
+     */
+    record Line(InitiativeList.Row row, @Nullable PhaseLine phases, @Nullable Health health, int lateBy) {
+
+        public Level level() {
+            return health == null ? Level.NOT_APPLICABLE : health.overall();
+        }
+
+        /** The worst reason of each dimension, so that many late actions do not hide an overdue pledge. */
+        public List<Health.Reason> mainReasons() {
+            return Stream.ofNullable(health)
+                    .flatMap(it -> it.dimensions().stream())
+                    .flatMap(rating -> rating.reasons().stream().limit(1))
+                    .sorted(Comparator.comparing(Health.Reason::level).reversed())
+                    .toList();
+        }
+    }
+
+    private final InitiativeHealth health;
+    private final InitiativeFrames frames;
+    private final Delay delay;
+
+    InitiativeRows(InitiativeHealth health, InitiativeFrames frames, Delay delay) {
+        this.health = health;
+        this.frames = frames;
+        this.delay = delay;
+    }
+
+    List<Line> of(List<InitiativeList.Row> rows) {
+        List<UUID> readable = rows.stream().filter(InitiativeList.Row::whole).map(InitiativeList.Row::id).toList();
+        Map<UUID, Health> statuses = readable.isEmpty() ? Map.of() : health.of(readable);
+        return rows.stream()
+                .map(row -> row.whole() ? new Line(row, frames.line(row), statuses.get(row.id()), delay.of(row)) : new Line(row, null, null, 0))
+                .toList();
+    }
+
+    List<Line> worstFirst(List<InitiativeList.Row> rows) {
+        return of(rows).stream().sorted(Comparator.comparing(Line::level).reversed()).toList();
+    }
+}
