@@ -67,7 +67,7 @@ class HistoryExport {
         InitiativeFrame frame = begin(id, asked, "csv", "text/csv", response);
         PrintWriter out = response.getWriter();
         out.write('\ufeff');
-        out.write(Csv.line(
+        out.write(Csv.downloadLine(
                 Stream.concat(COLUMNS.stream(), facts.headings().stream()).toArray()));
         each(frame, asked, page -> lines(page, out));
     }
@@ -88,7 +88,7 @@ class HistoryExport {
             cells.add(json.writeValueAsString(entry.data()));
             cells.add(entry.hash());
             cells.addAll(told.get(n));
-            out.write(Csv.line(cells.toArray()));
+            out.write(Csv.downloadLine(cells.toArray()));
         }
     }
 

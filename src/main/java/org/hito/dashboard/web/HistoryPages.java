@@ -13,6 +13,7 @@ import org.hito.initiative.Phase;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
+import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -69,6 +70,11 @@ class HistoryPages {
         model.addAttribute("phases", Phase.values());
         model.addAttribute("next", page.next());
         model.addAttribute("lines", folded.lines(page.items(), it -> frame.path() + "/history/" + it.seq()));
+        ListExport.offer(model, "history", next -> history.page(frame.id(), filter, next, PageLimit.MAX).map(it -> HistoryLine.of(it, it.path())))
+                .column("number", it -> it.entry().seq())
+                .column("date", it -> it.at())
+                .column("person", it -> it.who())
+                .column("description", it -> it.text());
         return "portfolio/history";
     }
 

@@ -8,6 +8,7 @@ import org.hito.dashboard.LatelyDone.Done;
 import org.hito.initiative.InitiativeChoice;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageOf;
+import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
 import org.springframework.stereotype.Controller;
@@ -64,6 +65,11 @@ class LatelyPage {
         model.addAttribute("people", Choice.of(lately.people(among)));
         model.addAttribute("lines", page.items().stream().map(Told::of).toList());
         model.addAttribute("next", page.next());
+        ListExport.offer(model, "history", next -> lately.page(asked, next).map(Told::of))
+                .column("date", it -> it.line().at())
+                .column("initiative", it -> it.initiative())
+                .column("person", it -> it.line().who())
+                .column("description", it -> it.line().text());
         return "portfolio/lately";
     }
 }

@@ -19,6 +19,7 @@ import org.hito.identity.SetPersonPassword;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.past.TodayOnly;
+import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -74,6 +75,13 @@ class PeoplePages {
         model.addAttribute("role", role);
         // the search asks for the day, the foot of the page need not
         model.addAttribute("dated", true);
+        ListExport.offer(model, "people", next -> directory.page(q, role, next, PageLimit.MAX))
+                .column("name", it -> it.displayName())
+                .column("username", it -> it.username())
+                .column("email", it -> it.email())
+                .column("roles", it -> it.roles())
+                .column("firm", it -> it.firm(), it -> it.name())
+                .column("active", it -> it.enabled());
         return "identity/people";
     }
 

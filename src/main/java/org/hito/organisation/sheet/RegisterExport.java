@@ -59,9 +59,9 @@ public class RegisterExport {
         if (format == SheetFormat.CSV) {
             Writer out = new OutputStreamWriter(to, StandardCharsets.UTF_8);
             out.write('\ufeff');
-            out.write(Csv.line(headings(locale).toArray()));
+            out.write(Csv.downloadLine(headings(locale).toArray()));
             for (Organisation it : found(filter)) {
-                out.write(Csv.line(cells(it, locale).toArray()));
+                out.write(Csv.downloadLine(cells(it, locale).toArray()));
             }
             out.flush();
             return;

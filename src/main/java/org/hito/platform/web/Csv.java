@@ -1,9 +1,15 @@
 package org.hito.platform.web;
 
+import java.math.BigDecimal;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
 
 /** Lines of comma-separated values (RFC 4180) that no spreadsheet takes for formulas. */
 public final class Csv {
@@ -11,10 +17,34 @@ public final class Csv {
     /** Text that has the mark of its own gets another, so that it comes back as it was. */
     private static final Pattern FORMULA = Pattern.compile("'*[=+\\-@\\t\\r]");
 
+    private static final DateTimeFormatter EXCEL_TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
+
     private Csv() {}
 
     public static String line(@Nullable Object... cells) {
         return Arrays.stream(cells).map(Csv::cell).collect(Collectors.joining(",")) + "\r\n";
+    }
+
+    /**
+     * A line of the file that the current request downloads. Links on pages add {@code excel=true}. In Spanish, that selects what
+     * Excel expects there: semicolons, decimal commas, and times without an offset.
+     */
+    public static String downloadLine(@Nullable Object... cells) {
+        boolean spanishExcel = RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current
+                && "true".equals(current.getRequest().getParameter("excel"))
+                && LocaleContextHolder.getLocale().getLanguage().equals("es");
+        return spanishExcel ? spanishLine(cells) : line(cells);
+    }
+
+    static String spanishLine(@Nullable Object... cells) {
+        return Arrays.stream(cells).map(Csv::spanishCell).collect(Collectors.joining(";")) + "\r\n";
+    }
+
+    private static String spanishCell(@Nullable Object value) {
+        if (value instanceof Number number) {
+            return new BigDecimal(number.toString()).toPlainString().replace('.', ',');
+        }
+        return cell(value instanceof OffsetDateTime time ? EXCEL_TIME.format(time) : value);
     }
 
     /** What was written, without the mark that keeps a spreadsheet from calculating it. */

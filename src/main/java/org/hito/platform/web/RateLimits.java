@@ -54,7 +54,7 @@ class RateLimits implements HandlerInterceptor, WebMvcConfigurer {
         UUID person = currentActor.get().person();
         if (person == null) {
             publicPages.consume(network(request.getRemoteAddr()));
-        } else if (method.hasMethodAnnotation(ExpensiveExport.class)) {
+        } else if (method.hasMethodAnnotation(ExpensiveExport.class) || ListExport.isRequested(request)) {
             exports.consume(person.toString());
         } else if (hasFile(request)) {
             uploads.consume(person.toString());

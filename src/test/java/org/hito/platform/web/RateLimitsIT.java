@@ -104,6 +104,7 @@ class RateLimitsIT {
                 .isEqualTo(200);
 
         assertLimited(send(by("exporter", "/api/audit/proof.zip")), 1800, "limit of 2 exports per hour");
+        assertLimited(send(by("exporter", "/projects?export=xlsx")), 1800, "limit of 2 exports per hour");
         assertLimited(send(by("exporter", "/actors.xlsx")), 1800, "limit of 2 exports per hour");
         assertThat(send(by("exporter", "/api/actors")).statusCode()).isEqualTo(200);
     }

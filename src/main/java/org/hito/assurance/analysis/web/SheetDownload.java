@@ -42,9 +42,9 @@ class SheetDownload {
         response.setHeader("Content-Disposition", "attachment; filename=\"" + name + ".csv\"");
         PrintWriter out = response.getWriter();
         out.write('\ufeff');
-        out.write(Csv.line(columns.stream()
+        out.write(Csv.downloadLine(columns.stream()
                 .map(it -> messages.getMessage(it, null, LocaleContextHolder.getLocale()))
                 .toArray()));
-        lines.forEach(it -> out.write(Csv.line(it.toArray())));
+        lines.forEach(it -> out.write(Csv.downloadLine(it.toArray())));
     }
 }

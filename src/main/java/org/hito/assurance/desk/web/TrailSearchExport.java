@@ -70,7 +70,7 @@ class TrailSearchExport {
         PageOf<Told> first = pages.apply(null);
         PrintWriter out = begin(asked, "csv", "text/csv", response);
         out.write('\ufeff');
-        out.write(Csv.line(Stream.concat(
+        out.write(Csv.downloadLine(Stream.concat(
                         COLUMNS.stream().map(it -> text("portfolio.audit.search.column." + it, it)),
                         Stream.concat(facts.headings().stream(), Stream.of(text("portfolio.entry.hash", "hash"))))
                 .toArray()));
@@ -95,7 +95,7 @@ class TrailSearchExport {
             cells.add(it.entry().seq());
             cells.addAll(told.get(n));
             cells.add(it.entry().hash());
-            out.write(Csv.line(cells.toArray()));
+            out.write(Csv.downloadLine(cells.toArray()));
         }
     }
 

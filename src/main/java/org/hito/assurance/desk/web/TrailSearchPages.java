@@ -7,6 +7,7 @@ import org.hito.dashboard.TrailNames;
 import org.hito.dashboard.web.HistoryLine;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -51,6 +52,10 @@ class TrailSearchPages {
                                         : it.entry().data().get("origin")))
                         .toList());
         model.addAttribute("next", page.next());
+        ListExport.offer(model, "history", next -> search.page(asked.asked(), next, PageLimit.MAX).map(it -> HistoryLine.of(it, it.path())))
+                .column("date", it -> it.at())
+                .column("person", it -> it.who())
+                .column("description", it -> it.text());
         return "portfolio/audit-search";
     }
 }

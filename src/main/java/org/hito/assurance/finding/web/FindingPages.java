@@ -17,6 +17,7 @@ import org.hito.identity.Role;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.PastMoment;
+import org.hito.platform.web.ListExport;
 import org.hito.workflow.task.MyTasks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -51,6 +52,13 @@ class FindingPages {
         model.addAttribute("page", found);
         model.addAttribute("names", names(found.items()));
         model.addAttribute("audits", people.current().has(Role.AUDITOR));
+        ListExport.offer(model, "findings", next -> findings.page(next, PageLimit.MAX))
+                .column("number", it -> it.number())
+                .column("title", it -> it.title())
+                .column("description", it -> it.words())
+                .column("owner", it -> names(List.of(it)).get(it.owner()))
+                .column("due", it -> it.due())
+                .column("status", it -> ListExport.text("status.FINDING_" + it.status()));
         return "finding/findings";
     }
 

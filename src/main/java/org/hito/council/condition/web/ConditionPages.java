@@ -3,6 +3,8 @@ package org.hito.council.condition.web;
 import java.util.UUID;
 import org.hito.council.condition.ConditionList;
 import org.hito.platform.Ids;
+import org.hito.platform.PageLimit;
+import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -33,13 +35,22 @@ class ConditionPages {
             @RequestParam(defaultValue = "false") boolean all,
             @RequestParam(required = false) @Nullable String after,
             Model model) {
+        ConditionList.Filter filter = new ConditionList.Filter(id(initiative), id(body), !all);
         model.addAttribute(
                 "conditions",
-                list.page(new ConditionList.Filter(id(initiative), id(body), !all), after, ROWS)
+                list.page(filter, after, ROWS)
                         .with(views::of));
         model.addAttribute("initiativeId", id(initiative));
         model.addAttribute("bodyId", id(body));
         model.addAttribute("all", all);
+        ListExport.offer(model, "conditions", next -> list.page(filter, next, PageLimit.MAX).with(views::of))
+                .column("description", it -> it.text())
+                .column("initiative", it -> it.initiative(), it -> it.name())
+                .column("council", it -> it.body().name())
+                .column("owner", it -> it.ownerName())
+                .column("due", it -> it.due())
+                .column("status", it -> it.status())
+                .column("overdue", it -> it.late());
         return "council/conditions";
     }
 

@@ -93,7 +93,7 @@ class DecisionExport {
         IN_WORDS.forEach(it -> header.add(say("council.decisions.column." + it)));
         // last, so that the other columns keep their positions
         header.add("integrity_warning");
-        out.write(Csv.line(header.toArray()));
+        out.write(Csv.downloadLine(header.toArray()));
         PageOf.all(after -> register.page(filter, after, PageLimit.MAX).with(views::of))
                 .forEach(it -> out.write(line(it)));
     }
@@ -101,7 +101,7 @@ class DecisionExport {
     private String line(DecisionView it) {
         Decision.About about = it.initiative();
         DecisionView.ReviewView review = it.review();
-        return Csv.line(
+        return Csv.downloadLine(
                 it.decidedAt(),
                 it.outcome(),
                 it.title(),

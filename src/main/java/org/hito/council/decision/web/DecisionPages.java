@@ -9,14 +9,17 @@ import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionFilter;
 import org.hito.council.decision.DecisionRegister;
 import org.hito.council.decision.MemberRecords;
+import org.hito.council.item.ItemTitles;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.web.RoundPageModel;
 import org.hito.council.rule.Outcome;
 import org.hito.initiative.InitiativeChoice;
 import org.hito.initiative.InitiativeChoices;
 import org.hito.platform.Ids;
+import org.hito.platform.PageLimit;
 import org.hito.platform.past.TodayOnly;
 import org.hito.platform.web.ExpensiveExport;
+import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -40,6 +43,7 @@ class DecisionPages {
     private final Bodies bodies;
     private final InitiativeChoices initiatives;
     private final RoundPageModel roundPage;
+    private final ItemTitles titles;
 
     DecisionPages(
             DecisionRegister register,
@@ -50,7 +54,8 @@ class DecisionPages {
             MemberViews memberViews,
             Bodies bodies,
             InitiativeChoices initiatives,
-            RoundPageModel roundPage) {
+            RoundPageModel roundPage,
+            ItemTitles titles) {
         this.register = register;
         this.views = views;
         this.rounds = rounds;
@@ -60,6 +65,7 @@ class DecisionPages {
         this.bodies = bodies;
         this.initiatives = initiatives;
         this.roundPage = roundPage;
+        this.titles = titles;
     }
 
     @GetMapping("/decisions")
@@ -83,6 +89,16 @@ class DecisionPages {
         model.addAttribute("reviews", DecisionFilter.Review.values());
         model.addAttribute("bodies", bodies.all());
         model.addAttribute("initiatives", choice);
+        ListExport.offer(model, "decisions", next -> register.page(filter, next, PageLimit.MAX).with(views::of))
+                .column("date", it -> it.decidedAt())
+                .column("title", it -> titles.say(it.title()))
+                .column("initiative", it -> it.initiative(), it -> it.name())
+                .column("council", it -> it.body().name())
+                .column("outcome", it -> it.outcome())
+                .column("elected", it -> it.chosen())
+                .column("open-conditions", it -> it.pending())
+                .column("review", it -> it.review(), it -> it.date())
+                .column("warning", it -> it.integrityWarning());
         return "council/decisions";
     }
 

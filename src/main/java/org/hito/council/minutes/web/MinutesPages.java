@@ -15,6 +15,8 @@ import org.hito.form.FormInvalid;
 import org.hito.identity.DemoProfile;
 import org.hito.identity.FieldsRefused;
 import org.hito.platform.Ids;
+import org.hito.platform.PageLimit;
+import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.ResponseEntity;
@@ -68,10 +70,17 @@ class MinutesPages {
             @RequestParam(required = false) @Nullable String after,
             Model model) {
         UUID id = body == null || body.isEmpty() ? null : Ids.of(body);
+        MinutesList.Filter filter = new MinutesList.Filter(id, null, null);
         model.addAttribute(
                 "rows",
-                list.page(new MinutesList.Filter(id, null, null), after, ROWS).with(views::lines));
+                list.page(filter, after, ROWS).with(views::lines));
         model.addAttribute("votes", votes.waiting().stream().map(views::vote).toList());
+        ListExport.offer(model, "minutes", next -> list.page(filter, next, PageLimit.MAX).with(views::lines))
+                .column("council", it -> it.body().name())
+                .column("number", it -> it.number())
+                .column("title", it -> it.title())
+                .column("date", it -> it.about())
+                .column("status", it -> it.status());
         return "council/minutes-list";
     }
 

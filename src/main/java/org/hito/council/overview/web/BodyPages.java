@@ -38,6 +38,7 @@ import org.hito.initiative.InitiativeChoices;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.PastMoment;
+import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -112,11 +113,16 @@ class BodyPages {
     /** @param called words by which the initiative of a new body is looked for, where there are many */
     @GetMapping("/bodies")
     String list(@RequestParam(required = false) @Nullable String called, Model model) {
-        model.addAttribute("bodies", bodies.all().stream().map(views::of).toList());
+        List<BodyView> all = bodies.all().stream().map(views::of).toList();
+        model.addAttribute("bodies", all);
         model.addAttribute("kinds", BodyKind.values());
         model.addAttribute("packs", views.packs());
         model.addAttribute("keeper", keeper());
         model.addAttribute("initiatives", keeper() ? choices.of("true", query -> query, null, called) : null);
+        ListExport.offer(model, "councils", all)
+                .column("name", it -> it.name())
+                .column("kind", it -> it.kind())
+                .column("seats", it -> it.seats().size());
         return "council/bodies";
     }
 

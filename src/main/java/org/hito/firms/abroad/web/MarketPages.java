@@ -14,6 +14,7 @@ import org.hito.firms.abroad.RecordMarketStep;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.Ids;
+import org.hito.platform.web.ListExport;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -67,6 +68,13 @@ class MarketPages {
                                         (MarketStep it) -> it.firm().name())
                                 .thenComparing(MarketStep::marketName))
                         .toList());
+        ListExport.offer(model, "markets", standing)
+                .column("firm", it -> it.firm().name())
+                .column("market", it -> it.marketName())
+                .column("stage", it -> it.stage())
+                .column("date", it -> it.reachedOn())
+                .column("evidence", it -> it.evidence())
+                .column("support", it -> it.help(), it -> it.name());
         return "business/markets";
     }
 

@@ -12,6 +12,7 @@ import org.hito.identity.People;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.Ids;
+import org.hito.platform.web.ListExport;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -51,6 +52,10 @@ class AnchorPages {
         model.addAttribute("map", draw.map(initiative, all));
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("records", commands.permits(NameAnchor.class, initiatives.get(initiative)));
+        ListExport.offer(model, "anchors", all)
+                .column("firm", it -> it.firm().name())
+                .column("firms", it -> it.firms())
+                .column("yearly", it -> it.yearly());
         return "business/anchors";
     }
 

@@ -8,6 +8,7 @@ import org.hito.firms.commitment.Commitments;
 import org.hito.firms.commitment.FollowedCommitment;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.Ids;
+import org.hito.platform.web.ListExport;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -34,6 +35,14 @@ class CommitmentPages {
         model.addAttribute("all", all);
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("records", !all.isEmpty() && commands.permits(CheckCommitments.class, all.get(0)));
+        ListExport.offer(model, "commitments", all)
+                .column("organisation", it -> it.by().name())
+                .column("description", it -> it.commitment().description())
+                .column("hours", it -> it.commitment().hoursPerMonth())
+                .column("amount", it -> it.commitment().amount())
+                .column("currency", it -> it.commitment().currency())
+                .column("until", it -> it.commitment().until())
+                .column("status", it -> it.standing());
         return "business/commitments";
     }
 }

@@ -25,6 +25,7 @@ import org.hito.firms.encounter.PlanMeetings;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.Ids;
+import org.hito.platform.web.ListExport;
 import org.hito.workflow.task.MyTasks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -80,6 +81,13 @@ class EncounterPages {
         model.addAttribute("kinds", ResultsBy.values());
         model.addAttribute("results", rows);
         model.addAttribute("currencies", currencies(rows));
+        ListExport.offer(model, "events", all)
+                .column("name", it -> it.name())
+                .column("kind", it -> it.kind())
+                .column("place", it -> it.place())
+                .column("start", it -> it.firstDay())
+                .column("end", it -> it.lastDay())
+                .column("status", it -> ListExport.text("status." + encounters.standing(it)));
         return "business/encounters";
     }
 

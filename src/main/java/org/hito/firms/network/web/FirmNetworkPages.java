@@ -13,6 +13,7 @@ import org.hito.firms.network.FoundNetwork;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.Ids;
+import org.hito.platform.web.ListExport;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -44,9 +45,17 @@ class FirmNetworkPages {
     @GetMapping("/initiatives/{id}/networks")
     String all(@PathVariable String id, Model model) {
         UUID initiative = Ids.ofInitiative(id);
-        model.addAttribute("all", networks.of(initiative));
+        List<FirmNetwork> all = networks.of(initiative);
+        model.addAttribute("all", all);
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("records", commands.permits(FoundNetwork.class, access.visible(initiative)));
+        ListExport.offer(model, "networks", all)
+                .column("name", it -> it.name())
+                .column("purpose", it -> it.purpose())
+                .column("start", it -> it.foundedOn())
+                .column("firms", it -> it.current().size())
+                .column("status", it -> it.standing())
+                .column("business", it -> it.moved());
         return "business/networks";
     }
 

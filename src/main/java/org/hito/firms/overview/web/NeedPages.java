@@ -20,6 +20,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -88,6 +89,13 @@ class NeedPages {
                                 .filter(it -> !asked.contains(UUID.fromString(it.value())))
                                 .toList()
                         : List.of());
+        ListExport.offer(model, "needs", next -> needs.page(initiative, filter, next, PageLimit.MAX))
+                .column("description", it -> it.what())
+                .column("firm", it -> it.firm(), it -> it.name())
+                .column("area", it -> it.area())
+                .column("date", it -> it.saidOn())
+                .column("status", it -> it.standing())
+                .column("response", it -> it.answer(), it -> it.name());
         return "business/needs";
     }
 

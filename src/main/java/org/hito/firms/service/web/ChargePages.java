@@ -19,6 +19,7 @@ import org.hito.platform.Constants;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -75,6 +76,16 @@ class ChargePages {
         model.addAttribute("sums", charges.sums(filter));
         model.addAttribute("status", now);
         model.addAttribute("statuses", ChargeStatus.values());
+        ListExport.offer(model, "charges", next -> charges.page(filter, next, PageLimit.MAX))
+                .column("firm", it -> it.firm())
+                .column("service", it -> it.serviceName())
+                .column("initiative", it -> it.initiativeName())
+                .column("date", it -> it.day())
+                .column("amount", it -> it.amount())
+                .column("paid", it -> it.paid())
+                .column("currency", it -> it.currency())
+                .column("due", it -> it.payBy())
+                .column("status", it -> it.status());
         return "actor/charges";
     }
 

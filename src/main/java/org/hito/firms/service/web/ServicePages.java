@@ -19,6 +19,7 @@ import org.hito.initiative.OwnInitiatives;
 import org.hito.platform.Constants;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
+import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -83,13 +84,11 @@ class ServicePages {
     }
 
     private String list(@Nullable UUID initiative, String line, String charging, @Nullable String after, Model model) {
+        Services.Filter filter = new Services.Filter(initiative, Constants.ifNamed(ServiceLine.values(), line), Constants.ifNamed(Charging.values(), charging));
         model.addAttribute(
                 "page",
                 services.page(
-                        new Services.Filter(
-                                initiative,
-                                Constants.ifNamed(ServiceLine.values(), line),
-                                Constants.ifNamed(Charging.values(), charging)),
+                        filter,
                         after,
                         PageLimit.DEFAULT));
         model.addAttribute("line", line);
@@ -97,6 +96,15 @@ class ServicePages {
         model.addAttribute("lines", ServiceLine.values());
         model.addAttribute("chargings", Charging.values());
         model.addAttribute("months", window.months());
+        ListExport.offer(model, "services", next -> services.page(filter, next, PageLimit.MAX))
+                .column("name", it -> it.name())
+                .column("initiative", it -> it.initiativeName())
+                .column("line", it -> it.line())
+                .column("kind", it -> it.charging())
+                .column("price", it -> it.price())
+                .column("currency", it -> it.currency())
+                .column("deliveries", it -> it.deliveries())
+                .column("retired", it -> it.retiredAt());
         return LIST;
     }
 
@@ -104,14 +112,21 @@ class ServicePages {
     String service(@PathVariable String id, @RequestParam(required = false) @Nullable String after, Model model) {
         ClusterService service = find(id);
         model.addAttribute("service", service);
+        Services.Given given = new Services.Given(null, service.id(), null, null);
         model.addAttribute(
                 "page",
-                services.deliveries(new Services.Given(null, service.id(), null, null), after, PageLimit.DEFAULT));
+                services.deliveries(given, after, PageLimit.DEFAULT));
         model.addAttribute("overrides", services.overrides(service));
         model.addAttribute("months", window.months());
         Initiative initiative = initiatives.get(service.initiative());
         model.addAttribute("recorded", registers(initiative));
         model.addAttribute("over", initiative.status() == InitiativeStatus.CLOSED);
+        ListExport.offer(model, "deliveries", next -> services.deliveries(given, next, PageLimit.MAX))
+                .column("firm", it -> it.firm())
+                .column("date", it -> it.day())
+                .column("price", it -> it.price(), it -> it.amount())
+                .column("currency", it -> it.price(), it -> it.currency())
+                .column("notes", it -> it.notes());
         return "actor/service";
     }
 

@@ -19,10 +19,12 @@ import org.hito.identity.invitation.RenewPersonInvitation;
 import org.hito.identity.web.Refused;
 import org.hito.platform.PageLimit;
 import org.hito.platform.past.TodayOnly;
+import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -68,7 +70,18 @@ class InvitationPages {
     }
 
     @GetMapping
-    ModelAndView list(@RequestParam @Nullable String after) {
+    ModelAndView list(@RequestParam @Nullable String after, Model model) {
+        ListExport.offer(model, "invitations", next -> invitations.page(next, PageLimit.MAX))
+                .column("name", it -> it.displayName())
+                .column("email", it -> it.email())
+                .column("roles", it -> it.roles())
+                .column("status", it -> it.state())
+                .column("date", it -> it.madeAt())
+                .column("until", it -> it.expiresAt());
+        return page(after);
+    }
+
+    private ModelAndView page(@Nullable String after) {
         return new ModelAndView("identity/invitations", "page", invitations.page(after, PageLimit.DEFAULT));
     }
 
@@ -126,7 +139,7 @@ class InvitationPages {
             return new ModelAndView(LIST);
         }
         String here = ServletUriComponentsBuilder.fromCurrentContextPath().toUriString();
-        return list(null)
+        return page(null)
                 .addObject("link", here + sent.path())
                 .addObject("invited", people.find(sent.person()).orElseThrow());
     }

@@ -9,6 +9,7 @@ import org.hito.operation.outreach.Communication;
 import org.hito.operation.outreach.Communications;
 import org.hito.operation.outreach.RecordCommunication;
 import org.hito.platform.Ids;
+import org.hito.platform.web.ListExport;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -43,6 +44,12 @@ class CommunicationPages {
         model.addAttribute(
                 "reached", done.stream().mapToLong(Communication::reach).sum());
         model.addAttribute("recorded", commands.permits(RecordCommunication.class, initiative));
+        ListExport.offer(model, "communications", done)
+                .column("date", it -> it.onDay())
+                .column("description", it -> it.told())
+                .column("audience", it -> ListExport.text("Audience." + it.audience()))
+                .column("channels", it -> it.means())
+                .column("reach", it -> it.reach());
         return "operation/communications";
     }
 }

@@ -12,6 +12,7 @@ import org.hito.operation.representation.ReadRepresentations;
 import org.hito.operation.representation.RecordRepresentation;
 import org.hito.operation.representation.Representation;
 import org.hito.platform.Ids;
+import org.hito.platform.web.ListExport;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -46,9 +47,14 @@ class RepresentationPages {
     @GetMapping("/initiatives/{id}/representation")
     String all(@PathVariable String id, Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
-        model.addAttribute("all", read.of(initiative.id()));
+        var all = read.of(initiative.id());
+        model.addAttribute("all", all);
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("records", commands.permits(RecordRepresentation.class, initiative));
+        ListExport.offer(model, "representation", all)
+                .column("topic", it -> it.topic())
+                .column("forum", it -> it.forum())
+                .column("outcome", it -> it.outcome());
         return "operation/representations";
     }
 

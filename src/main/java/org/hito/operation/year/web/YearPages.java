@@ -19,9 +19,11 @@ import org.hito.operation.year.VisibleYears;
 import org.hito.operation.year.Year;
 import org.hito.operation.year.YearPaper;
 import org.hito.operation.year.YearStatus;
+import org.hito.operation.year.YearView;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.web.ListExport;
 import org.hito.results.design.DesignEvaluation;
 import org.hito.results.reading.ReadIndicator;
 import org.hito.results.reading.ReadIndicators;
@@ -84,7 +86,8 @@ class YearPages {
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("all", all);
         model.addAttribute("year", year);
-        model.addAttribute("view", read.of(year));
+        YearView view = read.of(year);
+        model.addAttribute("view", view);
         List<ReadIndicator> measured = year.status() == YearStatus.CLOSED ? List.of() : indicators.of(initiative);
         model.addAttribute("indicators", measured);
         model.addAttribute(
@@ -106,6 +109,17 @@ class YearPages {
                 "designs",
                 year.status() != YearStatus.CLOSED
                         && commands.permits(DesignEvaluation.class, initiatives.get(initiative)));
+        ListExport.offer(model, "actions", view.actions())
+                .column("name", it -> it.name())
+                .column("axis", it -> it.axis())
+                .column("deliverable", it -> it.deliverable())
+                .column("owner", it -> it.owner())
+                .column("start", it -> it.start())
+                .column("end", it -> it.end())
+                .column("budget", it -> it.money())
+                .column("progress", it -> it.progress())
+                .column("status", it -> it.status())
+                .column("notes", it -> it.note());
         return "operation/year";
     }
 

@@ -1,5 +1,6 @@
 package org.hito.organisation.enrolment.web;
 
+import java.util.List;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.initiative.Initiative;
@@ -9,6 +10,7 @@ import org.hito.initiative.InitiativeFrames;
 import org.hito.organisation.enrolment.Enrolments;
 import org.hito.organisation.enrolment.RequestEnrolment;
 import org.hito.platform.Ids;
+import org.hito.platform.web.ListExport;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -40,13 +42,20 @@ class EnrolmentPages {
     @GetMapping("/initiatives/{id}/enrolments")
     String list(@PathVariable String id, Model model) {
         UUID initiative = Ids.ofInitiative(id);
+        List<EnrolmentView> all = enrolments.of(initiative).stream().map(views::view).toList();
         model.addAttribute(
                 "enrolments",
-                enrolments.of(initiative).stream().map(views::view).toList());
+                all);
         Initiative visible = access.visible(initiative);
         InitiativeFrame shown = frames.of(visible);
         model.addAttribute("shown", shown);
         model.addAttribute("proposes", shown.endedOn() == null && commands.permits(RequestEnrolment.class, visible));
+        ListExport.offer(model, "participants", all)
+                .column("firm", it -> it.firm().name())
+                .column("chain-link", it -> it.chainLink())
+                .column("date", it -> it.requestedAt())
+                .column("status", it -> it.standing())
+                .column("notes", it -> it.grounds());
         return "actor/enrolments";
     }
 }

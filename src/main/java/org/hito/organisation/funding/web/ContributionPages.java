@@ -2,12 +2,15 @@ package org.hito.organisation.funding.web;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.document.DocumentView;
 import org.hito.document.Documents;
 import org.hito.organisation.funding.Contribution;
+import org.hito.organisation.funding.Movement;
 import org.hito.organisation.funding.ProjectsFunded;
+import org.hito.platform.web.ListExport;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -40,6 +43,13 @@ class ContributionPages {
         model.addAttribute("told", told);
         model.addAttribute("files", names);
         model.addAttribute("stopped", projects.frozen(contribution).orElse(null));
+        ListExport.offer(model, "movements", Objects.requireNonNullElse(told.movements(), List.<ContributionJson.MovementJson>of()))
+                .column("date", it -> it.day())
+                .column("description", it -> it.concept())
+                .column("payee", it -> it.payee())
+                .column("received", it -> it.kind() == Movement.Kind.RECEIVED ? it.amount() : null)
+                .column("spent", it -> it.kind() == Movement.Kind.SPENT ? it.amount() : null)
+                .column("currency", it -> told.currency());
         return "actor/contribution";
     }
 

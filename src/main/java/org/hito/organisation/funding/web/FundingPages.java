@@ -16,6 +16,7 @@ import org.hito.organisation.funding.FundingOfInitiative;
 import org.hito.organisation.funding.ServiceIncome;
 import org.hito.platform.Ids;
 import org.hito.platform.web.Amounts;
+import org.hito.platform.web.ListExport;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Controller;
@@ -81,6 +82,19 @@ class FundingPages {
         model.addAttribute("sources", sources(found));
         model.addAttribute("services", services.of(initiative.id()));
         model.addAttribute("recorded", team.records(initiative));
+        ListExport.offer(model, "contributions", all)
+                .column("organisation", it -> it.organisation().name())
+                .column("purpose", it -> it.purpose())
+                .column("project", it -> it.projectName())
+                .column("source", it -> it.source())
+                .column("in-kind", it -> it.inKind())
+                .column("amount", it -> it.amount())
+                .column("received", it -> it.received())
+                .column("spent", it -> it.spent())
+                .column("currency", it -> it.currency())
+                .column("due", it -> it.due())
+                .column("status", it -> it.status())
+                .column("overdue", it -> it.late());
         return "actor/funding";
     }
 

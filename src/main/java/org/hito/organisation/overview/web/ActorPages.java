@@ -28,6 +28,7 @@ import org.hito.organisation.register.KindGroup;
 import org.hito.organisation.register.RegisteredActor;
 import org.hito.organisation.register.Standing;
 import org.hito.platform.Ids;
+import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -130,6 +131,12 @@ class ActorPages {
         model.addAttribute("required", KindGroup.REQUIRED);
         model.addAttribute("missing", verdict.missing());
         model.addAttribute("reasons", verdict.reasons());
+        ListExport.offer(model, "actors", actors)
+                .column("name", it -> it.actor().name())
+                .column("kind", it -> it.actor().kind())
+                .column("chain-link", it -> it.actor().chainLink())
+                .column("municipality", it -> it.actor().municipality())
+                .column("status", it -> it.standing());
         return "actor/actors";
     }
 

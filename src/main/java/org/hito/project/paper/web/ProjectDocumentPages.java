@@ -1,8 +1,10 @@
 package org.hito.project.paper.web;
 
+import java.util.List;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.web.ListExport;
 import org.hito.project.paper.ProjectPaper;
 import org.hito.project.paper.ReadPapers;
 import org.hito.project.paper.ReadProject;
@@ -34,7 +36,13 @@ class ProjectDocumentPages {
         Project project = access.visible(Ids.of(id, "problem.project-not-found"));
         model.addAttribute("project", read.view(project));
         model.addAttribute("seesWork", access.seesWork(project));
-        model.addAttribute("page", PageOf.of(papers.of(project.id()), after, PageLimit.DEFAULT, ProjectPaper::id));
+        List<ProjectPaper> all = papers.of(project.id());
+        model.addAttribute("page", PageOf.of(all, after, PageLimit.DEFAULT, ProjectPaper::id));
+        ListExport.offer(model, "documents", all)
+                .column("name", it -> it.name())
+                .column("purpose", it -> it.use())
+                .column("person", it -> it.by())
+                .column("date", it -> it.at());
         return "project/documents";
     }
 }

@@ -9,6 +9,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.web.ListExport;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectBoard;
 import org.hito.project.register.ProjectFilter;
@@ -85,6 +86,17 @@ class ProjectPages {
     private void show(AskedProjects asked, @Nullable String after, Model model) {
         Optional<ProjectFilter> filter = asked.filter();
         boolean oneStage = filter.map(ProjectFilter::stage).isPresent();
+        ListExport.offer(model, "projects", next -> filter.map(it -> list.page(it, next, PageLimit.MAX)).orElseGet(PageOf::empty))
+                .column("reference", it -> it.reference())
+                .column("name", it -> it.name())
+                .column("initiative", it -> it.initiativeName())
+                .column("kind", it -> it.kind())
+                .column("stage", it -> it.stage())
+                .column("status", it -> it.status())
+                .column("budget", it -> it.budget().total())
+                .column("released", it -> it.budget().released())
+                .column("spent-cop", it -> it.budget().spent())
+                .column("proposed", it -> it.proposedAt());
         model.addAttribute("asked", asked);
         model.addAttribute("kinds", ProjectKind.values());
         model.addAttribute("statuses", ProjectStatus.values());

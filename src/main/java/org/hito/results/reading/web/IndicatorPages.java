@@ -14,6 +14,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.Ids;
+import org.hito.platform.web.ListExport;
 import org.hito.results.change.BaselineChanges;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
@@ -85,6 +86,11 @@ class IndicatorPages {
                         .flatMap(it -> rounds.last(it.item()))
                         .map(Round::id)
                         .orElse(null));
+        ListExport.offer(model, "measurements", read.measurements())
+                .column("date", it -> it.on())
+                .column("value", it -> it.value())
+                .column("unit", it -> indicator.unit())
+                .column("source", it -> it.source());
         return "results/indicator";
     }
 

@@ -11,6 +11,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.Ids;
 import org.hito.platform.PlainName;
+import org.hito.platform.web.ListExport;
 import org.hito.results.design.EvaluationDesigns;
 import org.hito.results.indicator.DefineIndicator;
 import org.hito.results.indicator.IndicatorSubject;
@@ -79,6 +80,15 @@ class ResultsPages {
         model.addAttribute(
                 "onCourse",
                 all.stream().filter(it -> it.reading() == Reading.ON_COURSE).count());
+        ListExport.offer(model, "indicators", all)
+                .column("name", it -> it.indicator().name())
+                .column("unit", it -> it.indicator().unit())
+                .column("baseline", it -> it.indicator().baseline(), it -> it.value())
+                .column("latest", it -> it.last(), it -> it.value())
+                .column("date", it -> it.last(), it -> it.on())
+                .column("expected", it -> it.expected())
+                .column("status", it -> it.reading())
+                .column("next-measurement", it -> it.due());
         return "results/results";
     }
 

@@ -1,0 +1,145 @@
+package org.hito.dashboard.export;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.dhatim.fastexcel.reader.Row;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.PageLimit;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.test.context.ActiveProfiles;
+import org.springframework.test.web.servlet.MockMvc;
+
+@HitoTest(properties = "hito.test.alone=search-and-export")
+@ActiveProfiles("demo")
+class ListExportIT {
+
+    private static final String ENERGY = "SELECT id FROM initiative WHERE name LIKE 'Energía%'";
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @Autowired
+    CommunityCalendar calendar;
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "/findings",
+        "/conditions?all=true",
+        "/minutes",
+        "/decisions",
+        "/bodies",
+        "/charges?status=",
+        "/services",
+        "/people",
+        "/invitations",
+        "/projects",
+        "/lately",
+        "/audit/search?kind=role",
+        "/initiatives/{initiative}/markets",
+        "/initiatives/{initiative}/anchors",
+        "/initiatives/{initiative}/commitments",
+        "/initiatives/{initiative}/encounters",
+        "/initiatives/{initiative}/networks",
+        "/initiatives/{initiative}/needs",
+        "/initiatives/{initiative}/services",
+        "/initiatives/{initiative}/communications",
+        "/initiatives/{initiative}/representation",
+        "/initiatives/{initiative}/enrolments",
+        "/initiatives/{initiative}/funding",
+        "/initiatives/{initiative}/actors",
+        "/initiatives/{initiative}/groups",
+        "/initiatives/{initiative}/projects",
+        "/initiatives/{initiative}/results",
+        "/initiatives/{initiative}/years",
+        "/initiatives/{initiative}/history",
+        "/services/{cluster_service}",
+        "/indicators/{results_indicator}",
+        "/contributions/{contribution}",
+        "/projects/{project}/documents"})
+    void aListOffersAWorkbookWithoutMessageKeys(String path) throws Exception {
+        assertThat(open("auditor", path).getContentAsString()).contains("export=xlsx");
+        assertThat(export("auditor", path).stream().flatMap(Row::stream).filter(Objects::nonNull))
+                .isNotEmpty()
+                .noneMatch(it -> it.getText().matches("export\\..*|\\w+\\.[A-Z_]{3,}|\\w+\\[\\w+=.*"));
+    }
+
+    @Test
+    void appliesTheFilterAndLogsTheExport() throws Exception {
+        String logged = "SELECT count(*) FROM audit_entry WHERE event = 'audit.exported'";
+        long before = jdbc.queryForObject(logged, Long.class);
+
+        assertThat(export("auditor", "/projects?status=CLOSED").stream().skip(1).map(it -> it.getCellText(0)))
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(
+                        jdbc.queryForList("SELECT reference FROM project WHERE status = 'CLOSED'", String.class));
+        assertThat(jdbc.queryForObject(logged, Long.class)).isEqualTo(before + 1);
+    }
+
+    @Test
+    void hasMoreRowsThanAPage() throws Exception {
+        assertThat(export("director", "/initiatives/{initiative}/history")).hasSizeGreaterThan(PageLimit.MAX + 1);
+    }
+
+    @Test
+    void followsTheReadRuleOfThePage() throws Exception {
+        assertThat(open("council1", "/initiatives/{initiative}/needs?export=xlsx").getStatus()).isEqualTo(403);
+        assertThat(open("admin", "/initiatives/{initiative}/funding?export=xlsx").getStatus()).isEqualTo(404);
+        assertThat(export("director", "/charges?status=")).hasSizeGreaterThan(1);
+        assertThat(export("council1", "/charges?status=")).hasSize(1);
+    }
+
+    @Test
+    void exportsAPageAsOfADate() throws Exception {
+        String path = "/initiatives/{initiative}/funding";
+
+        assertThat(export("director", path + "?at=" + calendar.today().minusYears(2)))
+                .hasSizeLessThan(export("director", path).size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/actors", "/decisions", "/audit/times", "/initiatives/{initiative}/history"})
+    void theCsvLinkOfAPageUsesSemicolonsAndThePlainRouteCommas(String page) throws Exception {
+        String link = Pattern.compile("href=\"([^\"]*csv[^\"]*)\"")
+                .matcher(open("auditor", page).getContentAsString())
+                .results()
+                .map(it -> it.group(1).replace("&amp;", "&"))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(open("auditor", link).getContentAsString()).containsPattern("^\ufeff\"[^\"]+\";");
+        assertThat(open("auditor", link.replace("excel=true", "")).getContentAsString()).containsPattern("^\ufeff\"[^\"]+\",");
+    }
+
+    private List<Row> export(String user, String path) throws Exception {
+        MockHttpServletResponse response = open(user, path + (path.contains("?") ? "&" : "?") + "export=xlsx");
+        assertThat(response.getStatus()).as(path).isEqualTo(200);
+        return ListWorkbookTest.rows(response.getContentAsByteArray());
+    }
+
+    /** A table name in braces stands for a record of the operating initiative. */
+    private MockHttpServletResponse open(String user, String path) throws Exception {
+        String url = Pattern.compile("\\{(\\w+)}").matcher(path).replaceAll(it -> jdbc.queryForObject(
+                it.group(1).equals("initiative")
+                        ? ENERGY
+                        : "SELECT id FROM %s WHERE initiative = (%s) LIMIT 1".formatted(it.group(1), ENERGY),
+                String.class));
+        return mvc.perform(get(url).header("Accept-Language", "es").with(as.visitor(user))).andReturn().getResponse();
+    }
+}
