@@ -73,7 +73,7 @@ class IntakeInBrowserIT {
             director.press(".hf-steps li:last-child a");
             director.press(SEND);
 
-            assertThat(open(director)).isEqualTo("Money");
+            assertThat(open(director)).isEqualTo("Budget");
             assertThat(director.page.evaluate("document.activeElement.id")).isEqualTo("form-errors");
             director.mustBeSound();
             director.press("#form-errors a");

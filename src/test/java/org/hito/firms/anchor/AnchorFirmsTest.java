@@ -58,8 +58,8 @@ class AnchorFirmsTest {
         assertThat(JsonPath.<Integer>read(changed, "$.yearly")).isEqualTo(1200);
         assertThat(page(stage, "/initiatives/" + stage.initiative() + "/anchors"))
                 .contains("1.200 COP", "pull-line");
-        assertThat(page(stage, "/actors/" + supplier)).contains("La jala Generadora");
-        assertThat(page(stage, "/actors/" + anchor)).contains("Jala a Montajes", "Empresa tractora");
+        assertThat(page(stage, "/actors/" + supplier)).contains("Impulsada por Generadora");
+        assertThat(page(stage, "/actors/" + anchor)).contains("Impulsa a Montajes", "Empresa tractora");
 
         send(404, scene.registered(), get(path), null);
         UUID adviser = scene.adviser(stage);
