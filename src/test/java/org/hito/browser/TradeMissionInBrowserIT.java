@@ -186,7 +186,7 @@ class TradeMissionInBrowserIT {
         assertThat(tasks("answer-invitation")).hasSize(FIRMS - WRITTEN_TO);
         assertThat(one("SELECT plain FROM notification_mail WHERE plain LIKE '%' || ? || '%'", links.get(0)))
                 .contains(
-                        "Centro de Eventos del Caribe. No había salón para todos. Vea la agenda",
+                        "Centro de Eventos del Caribe. No había salón para todos. Consulte la agenda",
                         "Fecha y lugar: "
                                 + DateTimeFormatter.ofPattern("d MMM yyyy", Locale.forLanguageTag("es"))
                                         .format(today(mission)));
