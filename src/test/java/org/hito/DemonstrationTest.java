@@ -54,7 +54,7 @@ class DemonstrationTest {
         String text = Paper.flat(Paper.text(client.bytes("chair", "/api/minutes/" + id + "/pdf?lang=es")));
 
         assertThat(text)
-                .contains("Estuvieron representados 7 de 7 asientos")
+                .contains("Asistieron 7 de 7 miembros")
                 .contains("Elena Cadavid Toro, en representación de Adriana Vélez Castaño")
                 .contains("después del inicio")
                 .contains("Textil/Confección, Diseño y Moda (Hito): Aprobado con condiciones")

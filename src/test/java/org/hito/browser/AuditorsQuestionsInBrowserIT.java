@@ -68,15 +68,15 @@ class AuditorsQuestionsInBrowserIT {
 
     @Test
     void whoApprovedWithWhichVotesAndPapers() {
-        follow("Quién aprobó, con qué votos y papeles");
+        follow("Aprobaciones, votos y documentos");
         follow(DECISION);
-        assertThat(auditor.text()).contains("Aprobado con condiciones", "Con qué papeles se decidió", "Expediente");
+        assertThat(auditor.text()).contains("Aprobado con condiciones", "Documentos de soporte", "Expediente");
         assertThat(auditor.text()).contains("Beatriz Ochoa Salazar", "Aprobar");
     }
 
     @Test
     void whatTheDossierHeldAndWhetherItIsTheSame() {
-        follow("Quién aprobó, con qué votos y papeles");
+        follow("Aprobaciones, votos y documentos");
         follow(DECISION);
         follow("Expediente");
         assertThat(auditor.text()).contains("Huella verificada");
@@ -84,30 +84,30 @@ class AuditorsQuestionsInBrowserIT {
 
     @Test
     void whoWasRefusedWhatInAMonth() {
-        follow("A quién se le negó algo este mes");
+        follow("Accesos denegados este mes");
         type("Desde", calendar.today().minusMonths(1).toString());
         send("Filtrar");
         assertThat(auditor.text())
-                .contains("A Juliana Tobón Prieto se le negó lo que pidió en «Servicios prestados»", "192.0.2.10");
+                .contains("A Juliana Tobón Prieto se le negó una solicitud en «Servicios prestados»", "192.0.2.10");
     }
 
     @Test
     void whoHadWhichRolesAndSeatsOnADay() {
-        follow("Papeles y puestos en un día");
-        type("Como estaba el", calendar.today().minusDays(40).toString());
+        follow("Roles y puestos en una fecha");
+        type("Fecha de corte", calendar.today().minusDays(40).toString());
         send("Buscar");
         assertThat(auditor.text()).contains("Así estaba el");
-        assertThat(line("Catalina Arango Mesa")).contains("Dirección", "Abierto");
-        assertThat(line("Álvaro Restrepo Luján")).contains("Consejo Promotor", "Presidencia", "Abierto");
+        assertThat(line("Catalina Arango Mesa")).contains("Dirección", "Activo");
+        assertThat(line("Álvaro Restrepo Luján")).contains("Consejo Promotor", "Presidencia", "Activo");
     }
 
     @Test
     void howTheRecordStoodOnADay() {
         type(
-                "Cómo estaba una iniciativa en un día",
+                "Estado de una iniciativa en una fecha",
                 calendar.today().minusDays(200).toString());
         send("Ver");
-        assertThat(auditor.text()).contains("Esta página muestra lo de hoy");
+        assertThat(auditor.text()).contains("Esta página muestra la información actual");
         follow("Textil/Confección, Diseño y Moda");
         assertThat(auditor.text()).contains("Así estaba el").doesNotContain(DECISION);
         follow("Volver a hoy");
@@ -116,7 +116,7 @@ class AuditorsQuestionsInBrowserIT {
 
     @Test
     void whetherADecisionIsTrueWithoutTheServer(@TempDir Path folder) throws Exception {
-        follow("Llevar la prueba de " + DECISION);
+        follow("Descargar la prueba de " + DECISION);
         byte[] zip = proof();
         UnpackedProof.Verdict verdict = UnpackedProof.of(zip, folder).verify();
         assertThat(verdict.exit()).as(verdict.says()).isZero();
@@ -124,7 +124,7 @@ class AuditorsQuestionsInBrowserIT {
 
     @Test
     void everythingForAnOutsiderInOneFile(@TempDir Path folder) throws Exception {
-        follow("Todo en un archivo que se comprueba sin Hito");
+        follow("Archivo completo, verificable sin Hito");
         UnpackedProof.of(proof(), folder);
         assertThat(Files.readString(folder.resolve("index.html")))
                 .contains("Textil/Confección, Diseño y Moda", "Energía Eléctrica");
@@ -140,28 +140,28 @@ class AuditorsQuestionsInBrowserIT {
 
     @Test
     void howLongStepsTookAndWhatWaits() {
-        follow("Cuánto tardó cada paso y qué espera");
-        assertThat(auditor.text()).contains("Donde más");
+        follow("Duración de los pasos y pendientes");
+        assertThat(auditor.text()).contains("El paso más");
         assertThat(auditor.page.locator("table tbody tr").count()).isPositive();
     }
 
     @Test
     void whoPreparedAndAlsoDecided() {
-        follow("Quién preparó y también decidió");
+        follow("Segregación de funciones");
         assertThat(auditor.text()).contains("Preparó y también decidió", "Catalina Arango Mesa revisó el proyecto");
     }
 
     @Test
     void whichVersionWasInForceAndWhatItChanged() {
-        follow("Qué cambió en formularios y diagramas");
+        follow("Cambios en formularios y diagramas");
         follow("Aprobación por el consejo");
         assertThat(auditor.text())
-                .contains("El diagrama de la versión 1", "así desde el", "Antes no había otra con que compararla");
+                .contains("Diagrama de la versión 1", "sin cambios desde el", "No hay una versión anterior para comparar");
     }
 
     @Test
     void whereTheMoneyOfAProjectWentDownToItsReceipts() {
-        follow("El dinero de un proyecto y sus soportes");
+        follow("Recursos de un proyecto y sus soportes");
         follow("Laboratorio compartido de ensayos de alta tensión");
         assertThat(auditor.text()).contains("Banco de pruebas de media tensión", "Instrumentos del Norte");
         assertThat(take("Factura del banco de pruebas.pdf")).startsWith("%PDF".getBytes(StandardCharsets.US_ASCII));
@@ -177,15 +177,15 @@ class AuditorsQuestionsInBrowserIT {
     @Test
     void aSampleWithItsFiles(@TempDir Path folder) throws Exception {
         sample();
-        send("Llevarla con sus archivos");
+        send("Descargar con sus archivos");
         assertThat(auditor.page.locator("#kept a[download]")).isVisible(new IsVisibleOptions().setTimeout(PATIENCE));
         UnpackedProof taken = UnpackedProof.of(take("Descargar"), folder);
         assertThat(taken.text("index.html")).contains("Muestra «2026»", "M1, actores movilizados");
     }
 
     private String sample() {
-        type("Una muestra al azar", "2026");
-        send("Sacar");
+        type("Muestra aleatoria", "2026");
+        send("Generar");
         return auditor.page.locator("ol.lines").innerText();
     }
 
@@ -213,7 +213,7 @@ class AuditorsQuestionsInBrowserIT {
 
     @Test
     void howLongThingsAreKept() {
-        follow("Cuánto se guarda y qué se borró");
+        follow("Conservación y borrado de datos");
         assertThat(auditor.text()).contains("10 años", "Ley 962 de 2005");
     }
 

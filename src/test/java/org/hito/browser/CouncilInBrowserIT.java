@@ -105,7 +105,7 @@ class CouncilInBrowserIT {
 
             secretary.open(
                     "/initiatives/" + id("SELECT id::text FROM initiative WHERE name = 'Construcción'") + "/history");
-            assertThat(secretary.text()).contains("called the council again");
+            assertThat(secretary.text()).contains("called a new vote");
         }
     }
 

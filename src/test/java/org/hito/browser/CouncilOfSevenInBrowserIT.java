@@ -91,22 +91,22 @@ class CouncilOfSevenInBrowserIT {
         sure(chair, "form[action$='/approve'] button");
         sign(chair);
         sign(secretary.open(minutes));
-        assertThat(secretary.text()).contains("They are signed and change no more");
+        assertThat(secretary.text()).contains("The minutes are signed and final");
         says(items, secretary.file(minutes + "/pdf?lang=es"));
     }
 
     private void says(List<String> items, byte[] pdf) throws IOException {
         String words = Paper.text(pdf).replaceAll("Acta núm\\. \\d+ · [^/]* / \\d+ ", "");
         assertThat(words)
-                .contains("Cómo se convocó Por correo electrónico a cada miembro")
-                .contains("Estuvieron representados 6 de 7 asientos.")
+                .contains("Medio de convocatoria Por correo electrónico a cada miembro")
+                .contains("Asistieron 6 de 7 miembros.")
                 .contains(name("substitute") + ", en representación de " + name("council3") + " Por suplente")
-                .containsPattern(name("council5") + " En persona \\d\\d:\\d\\d, después del inicio")
+                .containsPattern(name("council5") + " Presencial \\d\\d:\\d\\d, después del inicio")
                 .contains("(Miembro) " + name("council6") + " No asistió")
                 .contains(name("council2") + ": Impedimento declarado.")
-                .contains("A favor 1 A favor con condiciones 3 Por devolver 0 En contra 0 En blanco 0 Sin emitir 2")
+                .contains("A favor 1 A favor con condiciones 3 Por devolver 0 En contra 0 Abstención 0 Sin emitir 2")
                 .contains("Firmar el convenio", "Sumar dos universidades", "Por devolver 4", "No hubo quórum")
-                .contains("Está firmada y no cambia más.");
+                .contains("El acta está firmada y no admite cambios.");
         List<String> outcomes = List.of("Aprobado con condiciones.", "Devuelto.", "Sin quórum.");
         for (int i = 0; i < items.size(); i++) {
             String title = one("SELECT title FROM council_item WHERE id = ?::uuid", String.class, items.get(i));

@@ -50,7 +50,7 @@ class MondayInBrowserIT {
 
             assertThat(click(director, "/councils", "/cockpit/council"))
                     .as("for the next council")
-                    .containsAnyOf("Listo para presentar", "Todavía falta algo", "Ante el consejo");
+                    .containsAnyOf("Listo para presentar", "En preparación", "A consideración del consejo");
 
             assertThat(click(director, "/initiatives", "/cockpit"))
                     .as("money received of what was promised, spent and needed")

@@ -84,7 +84,7 @@ class PasskeyInBrowserIT {
             visitor.signOut();
 
             visitor.signIn(secretary.username(), PASSWORD);
-            assertThat(visitor.text()).contains("Por su papel");
+            assertThat(visitor.text()).contains("Su rol requiere");
             visitor.mustBeSound();
             visitor.page.fill("#label", "Llave USB");
             visitor.press("form[data-passkey] button");

@@ -69,7 +69,7 @@ class SessionInBrowserIT {
             signed(secretary.path());
             secretary.open("/inbox").tap("a[href^='/minutes/']");
             sign(secretary);
-            assertThat(secretary.text()).contains("They are signed and change no more");
+            assertThat(secretary.text()).contains("The minutes are signed and final");
         }
     }
 

@@ -141,7 +141,7 @@ class SessionOfTenInBrowserIT {
                         "3. M1 Actores movilizados (Hito): Devuelto.",
                         "4. Laboratorio compartido (Proyecto): Aprobado.",
                         "5. Sede de la feria (Elección): Itagüí.",
-                        "6. Informe del observatorio (Para escuchar): Se escuchó.",
+                        "6. Informe del observatorio (Informativo): Informado.",
                         "7. Reglamento interno (Asunto estratégico): Aprobado.",
                         "8. Retiro de un aliado (Asunto estratégico): Aprobado.",
                         "9. Calendario (Asunto estratégico): Aprobado.",
@@ -152,14 +152,14 @@ class SessionOfTenInBrowserIT {
         assertThat(point(words, 4)).contains("A favor (3): member0, member3, member4.");
         assertThat(point(words, 5))
                 .contains("Plaza Mayor (1): member2. Itagüí (3): member0, member1, member3. Rionegro (1): member4.");
-        assertThat(point(words, 6)).contains("presenta Ana Gómez", "Se escuchó sin votar, con 5 asientos presentes.");
+        assertThat(point(words, 6)).contains("presenta Ana Gómez", "El Consejo se dio por informado, con 5 miembros presentes.");
         assertThat(point(words, 7)).contains("Nadie se opuso a aprobarlo.");
         assertThat(point(words, 8))
                 .contains("Votación secreta. A favor: 4. En contra: 1.")
                 .doesNotContain("member");
         assertThat(point(words, 9)).contains("A favor (3): member0, member1, member2.");
         assertThat(between(words, "Punto 10.", "Cierre"))
-                .contains("No hubo quórum: 2 asientos presentes; hacían falta 3.");
+                .contains("No hubo quórum: 2 miembros presentes; se requerían 3.");
     }
 
     private static String point(String words, int number) {

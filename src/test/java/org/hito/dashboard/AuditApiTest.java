@@ -42,7 +42,7 @@ class AuditApiTest {
         assertThat(JsonPath.<String>read(found, "$.items[0].actor.username")).isEqualTo("stranger-" + stranger);
         assertThat(JsonPath.<String>read(found, "$.items[0].data.path")).isEqualTo(asked);
         assertThat(JsonPath.<String>read(found, "$.items[0].summary"))
-                .startsWith("A stranger se le negó lo que pidió en «Iniciativa ")
+                .startsWith("A stranger se le negó una solicitud en «Iniciativa ")
                 .endsWith("»: No encontramos esa iniciativa.");
         int seq = JsonPath.read(found, "$.items[0].seq");
         String one = read(200, auditor(), "/api/audit/streams/system/entries/" + seq);

@@ -56,7 +56,7 @@ class EntryReadingTest {
                         Map.of("answers", Map.of("answersBottleneck", "true", "severalFirms", false))))
                 .containsExactlyInAnyOrder("Sí", "No");
         assertThat(values("keeping.data-erased", Map.of("ground", "REQUEST")))
-                .containsExactly("Lo pidió la persona (Ley 1581 de 2012)");
+                .containsExactly("Solicitud de su titular (Ley 1581 de 2012)");
         assertThat(values("project.proposed", Map.of("total", 300000000, "data", Map.of("screeningCost", 8000))))
                 .containsExactlyInAnyOrder("300.000.000", "8.000");
         assertThat(values("operation.communicated", Map.of("reach", 23000, "year", 2026)))
@@ -68,7 +68,7 @@ class EntryReadingTest {
         LocaleContextHolder.setLocale(LANGUAGES.get(0));
         assertThat(reading.lines(entry("actor.contribution-received", Map.of("amount", 80000000, "moved", 30000000))))
                 .extracting(it -> it.label() + " " + it.after())
-                .containsExactly("Monto que llegó 30.000.000", "Comprometido 80.000.000");
+                .containsExactly("Monto recibido 30.000.000", "Comprometido 80.000.000");
     }
 
     /** Everybody reads it, and not only who opens what is for those who check the record. */
@@ -82,9 +82,9 @@ class EntryReadingTest {
     @Test
     void what_came_of_a_vote_is_not_called_what_could_still_come_of_it() {
         LocaleContextHolder.setLocale(Locale.forLanguageTag("es"));
-        assertThat(labels.of("council.ballot-cast", "possible[1]").words()).isEqualTo("Lo que aún podía resultar 1");
+        assertThat(labels.of("council.ballot-cast", "possible[1]").words()).isEqualTo("Resultados posibles 1");
         assertThat(labels.of("council.round-closed", "possible[1]"))
-                .isEqualTo(new EntryLabels.Label("Lo que resultó 1", true));
+                .isEqualTo(new EntryLabels.Label("Resultado 1", true));
     }
 
     /** Whatever names a constant beside an entry may write it there, and some day somebody reads it. */

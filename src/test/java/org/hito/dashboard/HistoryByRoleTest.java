@@ -151,7 +151,7 @@ class HistoryByRoleTest {
                         .query(String.class)
                         .single();
 
-        assertThat(page(200, auditor, path)).contains("asiento de", "action=\"" + path + "\"");
+        assertThat(page(200, auditor, path)).contains("en representación de", "action=\"" + path + "\"");
         assertThat(page(200, auditor, "/audit/system")).contains("action=\"/audit/system\"");
         assertThat(page(200, auditor, "/audit?limit=200")).contains("/audit/bodies/");
         page(403, scene.chair(stage), path);
@@ -173,7 +173,7 @@ class HistoryByRoleTest {
         for (UUID blind : List.of(members.get(0), stage.director())) {
             assertThat(history(stage, blind)).contains("council.ballot-cast").doesNotContain("Motivo reservado");
             assertThat(summaries(stage, blind))
-                    .anyMatch(it -> it.startsWith("Se votó por el asiento"))
+                    .anyMatch(it -> it.startsWith("Se votó en representación"))
                     .noneMatch(it -> it.contains("Devolver") || it.contains("RETURN"));
         }
         for (UUID seeing : List.of(members.get(1), scene.person("auditor", "AUDITOR"))) {
@@ -206,7 +206,7 @@ class HistoryByRoleTest {
                 .get(0);
         assertThat(page(200, auditor, path + "/" + changed))
                 .containsPattern("(?s)<th[^>]*>Voto</th>\\s*<td[^>]*><span[^>]*>sin cambio</span></td>")
-                .containsPattern("(?s)<th[^>]*>Razones</th>\\s*<td[^>]*><del>Cuesta mucho dinero</del>")
+                .containsPattern("(?s)<th[^>]*>Justificación</th>\\s*<td[^>]*><del>Cuesta mucho dinero</del>")
                 .doesNotContain(">–<");
     }
 
@@ -323,7 +323,7 @@ class HistoryByRoleTest {
                 .isEqualTo(stage.director().toString());
         int seq = JsonPath.read(entered, "$.seq");
         assertThat(page(200, stage.director(), "/initiatives/" + stage.initiative() + "/history/" + seq))
-                .contains("El sistema", "Lo puso en marcha", ">director<");
+                .contains("El sistema", "Iniciado por", ">director<");
     }
 
     @Test

@@ -44,7 +44,7 @@ class PathWordsTest {
 
         assertThat(words.said("/api/service-deliveries", names)).isEqualTo("«Servicios prestados»");
         assertThat(words.said("/initiatives/" + id + "/history/12?at=2026-03-01", names))
-                .isEqualTo("«Construcción», historia, como estaba el 1 mar 2026");
+                .isEqualTo("«Construcción», historial, como estaba el 1 mar 2026");
         assertThat(words.said("/api/audit/events.ocel.json?initiative=" + id, names))
                 .isEqualTo("«Construcción», registro de eventos");
         assertThat(words.said("/api/audit/events.ocel.json", names)).isEqualTo("«Auditoría», registro de eventos");

@@ -115,7 +115,7 @@ class TamperedDatabaseIT {
         String ids = asOwner(List.of(), "SELECT string_agg(id::text, ' ') FROM initiative");
         for (String id : ids.split(" ")) {
             assertThat(page("auditor", "/initiatives/" + id + "/history/verification"))
-                    .contains("La historia está íntegra")
+                    .contains("El historial está íntegro")
                     .doesNotContain("differences-title", "no puede probar");
         }
     }
@@ -191,19 +191,19 @@ class TamperedDatabaseIT {
                 .contains("A value is missing and no entry erased it: initiative:" + initiative + " 2");
         String history = "/initiatives/" + initiative + "/history";
         assertThat(page("auditor", history + "/2"))
-                .contains("No está como se escribió", "no consta que se haya borrado");
-        assertThat(page("auditor", history + "/3")).doesNotContain("No está como se escribió");
+                .contains("Este registro fue alterado", "no consta que se haya borrado");
+        assertThat(page("auditor", history + "/3")).doesNotContain("Este registro fue alterado");
         assertThat(page(
                         "director",
                         history + "?kind=initiative&after=" + Cursor.of(4L).encoded()))
-                .contains("No está como se escribió");
+                .contains("Este registro fue alterado");
         asOwner(
                 List.of(
                         "INSERT INTO audit_value SELECT * FROM taken",
                         "DROP TABLE taken",
                         "ALTER TABLE audit_value ENABLE TRIGGER USER"),
                 "SELECT 1");
-        assertThat(page("auditor", history + "/2")).doesNotContain("No está como se escribió");
+        assertThat(page("auditor", history + "/2")).doesNotContain("Este registro fue alterado");
     }
 
     @Test
@@ -221,7 +221,7 @@ class TamperedDatabaseIT {
         List<String> lists = List.of(
                 "/audit/search?from=2019-01-01&words=" + found[0], "/lately?from=%1$s&to=%1$s".formatted(found[1]));
         for (String list : lists) {
-            assertThat(page("auditor", list)).as(list).contains("No está como se escribió");
+            assertThat(page("auditor", list)).as(list).contains("Este registro fue alterado");
         }
         asOwner(
                 List.of(
@@ -229,7 +229,7 @@ class TamperedDatabaseIT {
                         "ALTER TABLE audit_value ENABLE TRIGGER USER"),
                 "SELECT 1");
         for (String list : lists) {
-            assertThat(page("auditor", list)).as(list).doesNotContain("No está como se escribió");
+            assertThat(page("auditor", list)).as(list).doesNotContain("Este registro fue alterado");
         }
     }
 
@@ -306,11 +306,11 @@ class TamperedDatabaseIT {
                 .extracting(Difference::kind, Difference::field)
                 .containsExactly(tuple("seat", "institution"));
         assertThat(found).extracting(Difference::field).contains("released", "total");
-        assertThat(page("auditor", "/people")).contains("Papel de una persona", "Gloria Zapata Henao");
+        assertThat(page("auditor", "/people")).contains("Rol de una persona", "Gloria Zapata Henao");
         for (String summary : List.of(
                 "SELECT '/people/' || id FROM person WHERE username = 'secretary'",
                 "SELECT '/initiatives/' || initiative || '/funding' FROM contribution LIMIT 1")) {
-            assertThat(page("auditor", asOwner(List.of(), summary))).as(summary).contains("La historia dice «");
+            assertThat(page("auditor", asOwner(List.of(), summary))).as(summary).contains("En el historial figura «");
         }
         assertThat(round).isNotNull();
         Difference ballot = found.stream()
@@ -318,15 +318,15 @@ class TamperedDatabaseIT {
                 .findFirst()
                 .orElseThrow();
         assertThat(page("auditor", "/audit/verification"))
-                .contains("Las historias están íntegras", "differences-title", ballot.path())
+                .contains("Los historiales están íntegros", "differences-title", ballot.path())
                 .doesNotContain("Todo está íntegro");
         assertThat(page("auditor", String.valueOf(ballot.path())))
-                .contains("Vale lo que dice la historia", "La historia dice", "Ver el asiento");
+                .contains("Prevalece el historial", "En el historial figura", "Ver el registro");
         assertThat(page("auditor", "/")).contains("changed-title", ballot.path());
         assertThat(page("admin", "/")).contains("changed-title").doesNotContain(ballot.path());
         assertThat(page("director", "/")).doesNotContain("changed-title");
         assertThat(page("auditor", String.valueOf(ballot.path()).replace("rounds", "decisions")))
-                .contains("La historia dice", "Ver el asiento");
+                .contains("En el historial figura", "Ver el registro");
         assertThat(page("auditor", "/")).doesNotContain("no confíe en ninguno");
 
         falsify(ballot, "APPROVE", "ABSTAIN");
@@ -396,7 +396,7 @@ class TamperedDatabaseIT {
         assertThat(page("admin", "/")).contains("met-title", key).doesNotContain("/audit/streams/system/");
         assertThat(page("director", "/")).doesNotContain("met-title");
         assertThat(page("auditor", "/audit/verification"))
-                .contains("Todo está íntegro", "Esta copia de Hito", "Otra copia de Hito", key);
+                .contains("Todo está íntegro", "Esta instancia de Hito", "Otra instancia de Hito", key);
     }
 
     @Test
@@ -431,7 +431,7 @@ class TamperedDatabaseIT {
                         TrailAlarm::stream, it -> "" + it.seq(), it -> it.flaw().name())
                 .contains(tuple(stream, seq, "NOT_SIGNED"));
         assertThat(page("auditor", "/audit/verification"))
-                .contains("No lo escribió Hito", "Quién escribe las historias");
+                .contains("No lo escribió Hito", "Instancias que escriben en el historial");
         byte[] zip = mvc.perform(get("/api" + place + "/proof.zip").with(as.person("auditor")))
                 .andReturn()
                 .getResponse()
@@ -496,7 +496,7 @@ class TamperedDatabaseIT {
             try {
                 String page = page("auditor", path);
                 String told = told(path);
-                if (!page.contains("dice aquí «FOO»") || !page.contains("La historia dice") || !told.contains("FOO")) {
+                if (!page.contains("contiene el valor desconocido «FOO»") || !page.contains("En el historial figura") || !told.contains("FOO")) {
                     wrong.add(line + " is not told: " + path);
                 }
             } catch (Exception | AssertionError failed) {
@@ -621,8 +621,8 @@ class TamperedDatabaseIT {
                 .split(" ");
         String page = "/rounds/" + changed[0];
         assertThat(records.compare()).isEmpty();
-        assertThat(page("auditor", page)).doesNotContain("La historia dice");
-        assertThat(page("auditor", page + "?at=" + changed[1])).contains("La historia dice", "Ver el asiento");
+        assertThat(page("auditor", page)).doesNotContain("En el historial figura");
+        assertThat(page("auditor", page + "?at=" + changed[1])).contains("En el historial figura", "Ver el registro");
 
         earlier.look(LocalDate.parse(changed[1]));
         assertThat(earlier.last())
@@ -637,7 +637,7 @@ class TamperedDatabaseIT {
                 "SELECT 1");
         earlier.look(Duration.ZERO);
         assertThat(earlier.last()).isEmpty();
-        assertThat(page("auditor", page + "?at=" + changed[1])).doesNotContain("La historia dice");
+        assertThat(page("auditor", page + "?at=" + changed[1])).doesNotContain("En el historial figura");
     }
 
     /** However long ago: what somebody writes today is looked at before the rest. */
@@ -676,30 +676,30 @@ class TamperedDatabaseIT {
                                 + " FROM act_re_camformdef WHERE key_ = 'vote-on-milestone' ORDER BY version_ DESC LIMIT 1")
                 .split(" ");
         String version = "/versions?of=" + found[0];
-        assertThat(page("auditor", version)).contains("La historia dice «Votar el asunto, versión ", "Ver el asiento");
+        assertThat(page("auditor", version)).contains("En el historial figura «Votar el asunto, versión ", "Ver el registro");
         assertThat(records.compare())
                 .extracting(Difference::kind, Difference::field, Difference::path)
                 .containsExactly(tuple("model", "sha256", version));
         assertThat(page("director", version))
-                .contains("se cambió fuera de Hito")
-                .doesNotContain("La historia dice");
+                .contains("se modificó fuera de Hito")
+                .doesNotContain("En el historial figura");
         assertThat(page("auditor", "/audit/verification")).contains("Formulario o modelo", version);
 
         UnpackedProof proof = proof(found[1], folder.resolve("changed"));
         assertThat(proof.verify().says()).contains("The record differs from the trail", "vote-on-milestone");
         assertThat(proof.text("index.html"))
                 .contains(
-                        "Algo de esta prueba se cambió fuera de Hito",
-                        "La historia dice «Votar el asunto, versión ",
+                        "Parte de esta prueba se modificó fuera de Hito",
+                        "En el historial figura «Votar el asunto, versión ",
                         "history/models.html#");
-        assertThat(proof.text("README.txt")).startsWith("ATENCIÓN").contains("ATTENTION", "PRUEBA DE HITO");
+        assertThat(proof.text("README.txt")).startsWith("ATENCIÓN").contains("WARNING", "PRUEBA DE HITO");
 
         asOwner(List.of(change.formatted("Callarse", "Abstenerse")), "SELECT 1");
         assertThat(records.compare()).isEmpty();
-        assertThat(page("auditor", version)).doesNotContain("La historia dice");
+        assertThat(page("auditor", version)).doesNotContain("En el historial figura");
         UnpackedProof whole = proof(found[1], folder.resolve("whole"));
         assertThat(whole.verify().exit()).isZero();
-        assertThat(whole.text("index.html")).doesNotContain("se cambió fuera de Hito");
+        assertThat(whole.text("index.html")).doesNotContain("se modificó fuera de Hito");
 
         asOwner(
                 List.of(
@@ -757,7 +757,7 @@ class TamperedDatabaseIT {
                         proof(paper[1], Files.createTempDirectory(folder, "both")),
                         "differs from the trail");
                 if (content.equals(REWRITTEN)) {
-                    assertThat(page("auditor", paper[0])).contains("La historia dice", "Otra cosa.");
+                    assertThat(page("auditor", paper[0])).contains("En el historial figura", "Otra cosa.");
                 }
                 asOwner(
                         List.of(
@@ -781,8 +781,8 @@ class TamperedDatabaseIT {
                     "SELECT 1");
         }
         assertThat(records.compare()).isEmpty();
-        assertThat(page("auditor", paper[0])).doesNotContain("La historia dice");
-        assertThat(page("auditor", round)).doesNotContain("La historia dice");
+        assertThat(page("auditor", paper[0])).doesNotContain("En el historial figura");
+        assertThat(page("auditor", round)).doesNotContain("En el historial figura");
         assertThat(proof(paper[1], folder.resolve("whole")).verify().exit()).isZero();
     }
 
@@ -791,10 +791,10 @@ class TamperedDatabaseIT {
                 .isNotEmpty()
                 .allSatisfy(it -> assertThat(it.kind()).isEqualTo("year-paper"))
                 .allSatisfy(it -> assertThat(it.path()).isEqualTo(paper));
-        assertThat(page("auditor", round)).contains("La historia dice");
-        assertThat(page("auditor", "/audit/verification")).contains("Plan o informe de un año", paper);
+        assertThat(page("auditor", round)).contains("En el historial figura");
+        assertThat(page("auditor", "/audit/verification")).contains("Plan o informe anual", paper);
         assertThat(proof.verify().says()).contains("MAL / WRONG", said);
-        assertThat(proof.text("index.html")).contains("Algo de esta prueba se cambió fuera de Hito");
+        assertThat(proof.text("index.html")).contains("Parte de esta prueba se modificó fuera de Hito");
     }
 
     private UnpackedProof proof(String round, Path folder) throws Exception {
@@ -822,15 +822,15 @@ class TamperedDatabaseIT {
             assertThat(page("auditor", refusals)).doesNotContain(entry);
             assertThat(page("auditor", "/audit/verification"))
                     .as(hides)
-                    .contains("differences-title", "Búsqueda de asientos", entry);
+                    .contains("differences-title", "Búsqueda de registros", entry);
             assertThat(records.last()).extracting(Difference::kind).containsExactly("search");
 
             search.putRight();
             assertThat(page("auditor", refusals)).contains(entry);
             assertThat(page("auditor", "/audit/verification"))
                     .doesNotContain("differences-title")
-                    .contains("no lo mostraban");
-            assertThat(page("auditor", "/audit/alarms")).contains("no lo mostraban");
+                    .contains("No aparecía al buscar su contenido en la auditoría.");
+            assertThat(page("auditor", "/audit/alarms")).contains("No aparecía al buscar su contenido en la auditoría.");
         }
     }
 
@@ -879,13 +879,13 @@ class TamperedDatabaseIT {
                 List.of("UPDATE council_condition SET settled_by = owner, shown = 'Nada' WHERE id = '" + open + "'"),
                 "SELECT 1");
         try {
-            assertThat(page("auditor", "/conditions/" + open)).contains("La historia dice", "Nada");
+            assertThat(page("auditor", "/conditions/" + open)).contains("En el historial figura", "Nada");
         } finally {
             asOwner(
                     List.of("UPDATE council_condition SET settled_by = NULL, shown = NULL WHERE id = '" + open + "'"),
                     "SELECT 1");
         }
-        assertThat(page("auditor", "/conditions/" + open)).doesNotContain("La historia dice");
+        assertThat(page("auditor", "/conditions/" + open)).doesNotContain("En el historial figura");
     }
 
     @Test
@@ -894,14 +894,14 @@ class TamperedDatabaseIT {
                 List.of("UPDATE council_condition SET status = 'LAPSED' WHERE status = 'OPEN'"),
                 "SELECT id FROM council_condition WHERE status = 'LAPSED' AND lapsed_at IS NULL ORDER BY id LIMIT 1");
         String page = "/conditions/" + condition;
-        assertThat(page("director", page)).doesNotContain("se cambió fuera de Hito");
+        assertThat(page("director", page)).doesNotContain("se modificó fuera de Hito");
         assertThat(page("auditor", page))
-                .contains("La historia dice «Abierta»; aquí se lee «Vencida»", "Ver el asiento");
+                .contains("En el historial figura «Abierta»; aquí figura «Vencida»", "Ver el registro");
         assertThat(page("auditor", "/")).contains("changed-title", page);
         asOwner(
                 List.of("UPDATE council_condition SET status = 'OPEN' WHERE status = 'LAPSED' AND lapsed_at IS NULL"),
                 "SELECT 1");
-        assertThat(page("auditor", page)).doesNotContain("La historia dice");
+        assertThat(page("auditor", page)).doesNotContain("En el historial figura");
         assertThat(page("auditor", "/")).doesNotContain("changed-title");
     }
 
@@ -918,18 +918,18 @@ class TamperedDatabaseIT {
                         JOIN council_round r ON r.id = b.round JOIN council_item i ON i.id = r.item
                         WHERE p.username = 'council1' AND r.status = 'CLOSED' AND b.vote IS NOT NULL ORDER BY r.id LIMIT 1""")
                 .split(" ");
-        String told = "La historia dice «Beatriz Ochoa Salazar»; aquí se lee «Rodrigo Mejía Londoño»";
-        assertThat(page("auditor", "/people/" + ids[0])).contains(told, "Ver el asiento");
+        String told = "En el historial figura «Beatriz Ochoa Salazar»; aquí figura «Rodrigo Mejía Londoño»";
+        assertThat(page("auditor", "/people/" + ids[0])).contains(told, "Ver el registro");
         for (String page : List.of("/people", "/rounds/" + ids[1], "/bodies/" + ids[2])) {
             assertThat(page("auditor", page)).as(page).contains(told, "href=\"/people/" + ids[0]);
         }
-        assertThat(page("auditor", "/conditions")).doesNotContain("La historia dice");
+        assertThat(page("auditor", "/conditions")).doesNotContain("En el historial figura");
         assertThat(records.compare())
                 .extracting(Difference::kind, Difference::trail)
                 .containsExactlyInAnyOrder(
                         tuple("person", "Beatriz Ochoa Salazar"), tuple("person", "Rodrigo Mejía Londoño"));
         assertThat(page("director", "/rounds/" + ids[1]))
-                .contains("se cambió fuera de Hito")
+                .contains("se modificó fuera de Hito")
                 .doesNotContain(told);
         byte[] zip = mvc.perform(get("/api/rounds/" + ids[1] + "/proof.zip").with(as.person("auditor")))
                 .andReturn()
@@ -981,12 +981,12 @@ class TamperedDatabaseIT {
                         "DROP TABLE open"),
                 "SELECT 1");
         assertThat(records.compare()).isEmpty();
-        assertThat(page("auditor", "/conditions")).doesNotContain("La historia dice");
+        assertThat(page("auditor", "/conditions")).doesNotContain("En el historial figura");
     }
 
     private void areTold(String... pages) throws Exception {
         for (String page : pages) {
-            assertThat(page("auditor", page)).as(page).contains("La historia dice");
+            assertThat(page("auditor", page)).as(page).contains("En el historial figura");
         }
     }
 
@@ -1002,7 +1002,7 @@ class TamperedDatabaseIT {
         asOwner(List.of(rename.formatted("otra.pdf")), "SELECT 1");
         records.compare();
         for (String page : List.of("/projects/" + ids[0], "/projects/" + ids[0] + "/documents")) {
-            assertThat(page("auditor", page)).as(page).contains("aquí se lee «otra.pdf»");
+            assertThat(page("auditor", page)).as(page).contains("aquí figura «otra.pdf»");
         }
         asOwner(List.of(rename.formatted(ids[2])), "SELECT 1");
         assertThat(records.compare()).isEmpty();
@@ -1025,7 +1025,7 @@ class TamperedDatabaseIT {
         assertThat(files.keySet()).anyMatch(it -> it.startsWith("/charges/"));
         assertThat(files.keySet()).anyMatch(it -> it.startsWith("/conditions/"));
         for (String page : files.keySet()) {
-            assertThat(page("auditor", page)).as(page).contains("La historia dice «");
+            assertThat(page("auditor", page)).as(page).contains("En el historial figura «");
         }
         asOwner(List.of(flip + " WHERE id <> '" + invoice[0] + "'"), "SELECT 1");
         records.compare();
@@ -1039,7 +1039,7 @@ class TamperedDatabaseIT {
                 .satisfies(it -> assertThat(it.getContentAsString()).doesNotContain("fuera de Hito", "outside Hito"));
         assertThat(page("auditor", invoice[2]))
                 .as("a dossier does not rest on the invoice of a project")
-                .doesNotContain("La historia dice «");
+                .doesNotContain("En el historial figura «");
         asOwner(List.of(flip + " WHERE id = '" + invoice[0] + "'"), "SELECT 1");
         assertThat(records.compare()).isEmpty();
     }
@@ -1079,10 +1079,10 @@ class TamperedDatabaseIT {
         // each by itself, as it is opened: no comparison of everything has come by
         for (String page : pages.keySet()) {
             asOwner(List.of(flip), "SELECT 1");
-            assertThat(page("auditor", page)).as(page).contains("La historia dice «");
+            assertThat(page("auditor", page)).as(page).contains("En el historial figura «");
             assertThat(records.last()).as("start pages tell of it too").isNotEmpty();
             asOwner(List.of(flip), "SELECT 1");
-            assertThat(page("auditor", page)).as(page).doesNotContain("La historia dice «");
+            assertThat(page("auditor", page)).as(page).doesNotContain("En el historial figura «");
             assertThat(records.last()).as(page).isEmpty();
         }
         String those = " WHERE id::text IN ('" + String.join("', '", pages.values()) + "')";
@@ -1092,7 +1092,7 @@ class TamperedDatabaseIT {
                         "DELETE FROM document" + those),
                 "SELECT 1");
         for (String page : pages.keySet()) {
-            assertThat(page("auditor", page)).as(page).contains(": ya no está");
+            assertThat(page("auditor", page)).as(page).contains(": eliminado");
         }
         assertThat(records.last().stream().map(it -> it.ids().get("document")))
                 .as("no page takes the alarm of another one away")
@@ -1103,7 +1103,7 @@ class TamperedDatabaseIT {
         asOwner(List.of(flip), "SELECT 1");
         assertThat(records.compare()).isEmpty();
         for (String page : pages.keySet()) {
-            assertThat(page("auditor", page)).as(page).doesNotContain("La historia dice «");
+            assertThat(page("auditor", page)).as(page).doesNotContain("En el historial figura «");
         }
     }
 
@@ -1123,9 +1123,9 @@ class TamperedDatabaseIT {
                 .satisfies(it -> assertThat(it.table()).isEqualTo(it.trail() + " Casi."))
                 .satisfies(it -> assertThat(it.field()).isEqualTo("text"));
         assertThat(page("auditor", "/conditions/" + ids[0]))
-                .contains("Casi.»", "Ver el asiento")
-                .doesNotContain("La historia dice «–»");
-        assertThat(page("auditor", "/rounds/" + ids[1])).contains("La historia dice «Votos emitidos: ");
+                .contains("Casi.»", "Ver el registro")
+                .doesNotContain("En el historial figura «–»");
+        assertThat(page("auditor", "/rounds/" + ids[1])).contains("En el historial figura «Votos emitidos: ");
         asOwner(
                 List.of(
                         "UPDATE council_condition SET text = replace(text, ' Casi.', '')",

@@ -69,8 +69,8 @@ class SealedFilesTest {
 
         assertThat(page(200, chair, dossier + before)).contains(DIFFERS).doesNotContain(EQUAL);
         assertThat(page(409, chair, "/documents/" + file))
-                .contains("Este archivo no se entrega")
-                .doesNotContain("a medias");
+                .contains("Este archivo no se puede descargar")
+                .doesNotContain("cambios parciales");
 
         jdbc.update("UPDATE document SET sha256 = encode(sha256(content), 'hex') WHERE id = ?::uuid", file);
         page(409, chair, "/api/documents/" + file);

@@ -44,7 +44,7 @@ class ErrorMessagesTest {
                         "Escriba al menos 10 caracteres; lleva 4",
                         "Escriba 5 o menos; ahora es 7",
                         "Escriba un número con hasta 2 decimales, por ejemplo 1500,25",
-                        "Escríbalo con esta forma: xx");
+                        "Use este formato: xx");
     }
 
     @Test

@@ -92,7 +92,7 @@ class TypedAnswersTest {
         assertThat(kept(CHOSEN, typed(CHOSEN, "US$ 1,500.00", "money", "USD")))
                 .isEqualTo(json("{'amount':1500,'money':'USD'}"));
         assertThat(refused(CHOSEN, typed(CHOSEN, "US$ 1,500.00", "money", "COP")))
-                .isEqualTo("Escriba solo el monto, por ejemplo 1.500.000; la moneda se dice aparte");
+                .isEqualTo("Escriba solo el monto, por ejemplo 1.500.000; la moneda se indica aparte");
     }
 
     @Test

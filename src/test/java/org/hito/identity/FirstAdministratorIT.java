@@ -118,7 +118,7 @@ class FirstAdministratorIT {
                         .param("displayName", "Ana Restrepo"))
                 .andExpect(status().isUnprocessableContent())
                 .andExpect(content().string(containsString("Ana Restrepo")))
-                .andExpect(content().string(containsString("El token no es el que está en el archivo")));
+                .andExpect(content().string(containsString("El token no coincide con el del archivo")));
         Cookie session = mvc.perform(post("/first-administrator")
                         .with(csrf())
                         .param("token", claim("x").token())

@@ -61,7 +61,7 @@ class AsItStoodTest {
     @Test
     void anInitiativeIsOnEachDayOfItsLifeWhatItWasThen() {
         clock.moveTo(clock.instant());
-        String id = player.register("Como estaba");
+        String id = player.register("Fecha de corte");
         String project = player.propose("director", id, Map.of());
         Map<String, Map<String, JsonNode>> answered = new LinkedHashMap<>();
 

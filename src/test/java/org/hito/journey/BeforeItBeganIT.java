@@ -38,7 +38,7 @@ import org.springframework.web.util.HtmlUtils;
 class BeforeItBeganIT {
 
     private static final Pattern FIRST =
-            Pattern.compile("href=\"([^\"]*at=(\\d{4}-\\d{2}-\\d{2}))\"[^>]*>Ver cómo empezó");
+            Pattern.compile("href=\"([^\"]*at=(\\d{4}-\\d{2}-\\d{2}))\"[^>]*>Ver el estado inicial");
 
     private static final Pattern LINK = Pattern.compile("<a [^>]*href=\"(/[^\"]*)\"[^>]*>");
 
@@ -179,13 +179,13 @@ class BeforeItBeganIT {
     /** Whoever may act today reads as much of a past day as somebody who never may, and finds nothing there to act with. */
     @ParameterizedTest
     @CsvSource({
-        "chair, bodies, Asientos, auditor",
-        "council1, bodies, Asientos, auditor",
-        "admin, bodies, Asientos, auditor",
+        "chair, bodies, Miembros, auditor",
+        "council1, bodies, Miembros, auditor",
+        "admin, bodies, Miembros, auditor",
         "chair, sessions, Orden del día, auditor",
         "secretary, sessions, Orden del día, auditor",
         "council1, sessions, Asistencia, auditor",
-        "chair, rounds, Quién vota, director"
+        "chair, rounds, Votantes, director"
     })
     void whoever_may_act_today_reads_the_whole_of_a_past_day(String who, String kind, String told, String like) {
         Map<String, Object> meeting = jdbc.queryForMap(
@@ -243,8 +243,8 @@ class BeforeItBeganIT {
             String answer = page(path);
             if (answer.contains(told)) {
                 links(answer).forEach(ahead::add);
-            } else if (!answer.contains("Esta página muestra lo de hoy")
-                    && !answer.contains("Esto es siempre lo de hoy")
+            } else if (!answer.contains("Esta página muestra la información actual")
+                    && !answer.contains("Esta consulta solo muestra información actual")
                     && !answer.contains("Cifras al ")) {
                 silent.add(path + ": " + answer.lines().limit(12).toList());
             }

@@ -102,7 +102,7 @@ class CalendarTest extends ProjectJourney {
         String director = page("director", "/lately?from=2020-01-01");
 
         assertThat(director).contains("Catalina Arango Mesa ", "/history/");
-        assertThat(page("council1", "/lately?from=2020-01-01")).contains("No pasó nada");
+        assertThat(page("council1", "/lately?from=2020-01-01")).contains("Sin actividad");
     }
 
     private List<JsonNode> calendar(String person) {

@@ -92,7 +92,7 @@ class DayOfThePastTest {
                         scene.person("auditor", "AUDITOR"),
                         "/initiatives/" + stage.initiative() + "/history/verification",
                         before.toString()))
-                .contains("La historia está íntegra");
+                .contains("El historial está íntegro");
         past.read(calendar.endOf(before), () -> {
             assertThat(verifier.verify(history).whole()).isTrue();
             checkpoints.naming(history);
@@ -151,10 +151,10 @@ class DayOfThePastTest {
         assertThat(since(auditor, "/people", then))
                 .as("who may do what, of everybody, and no sign-ins")
                 .contains("promoted", "other")
-                .doesNotContain("Un intento de entrar");
+                .doesNotContain("intento de ingreso");
         assertThat(since(auditor, "/people/" + person, then))
                 .contains("promoted")
-                .doesNotContain("Un intento de entrar", "a other");
+                .doesNotContain("intento de ingreso", "a other");
         assertThat(since(auditor, "/people/" + admin, then))
                 .as("what somebody did changed others")
                 .doesNotContain("promoted");
@@ -305,9 +305,9 @@ class DayOfThePastTest {
     @ValueSource(strings = {"decisions", "initiatives", "projects", "actors", "bodies"})
     void aListOfTodayDoesNotPassForThatOfADay(String list) throws Exception {
         assertThat(page(stage.director(), "/" + list, before.toString()))
-                .contains("Esta página muestra lo de hoy", "No se puede ver como estaba el");
+                .contains("Esta página muestra la información actual", "No está disponible con corte al");
         assertThat(page(stage.director(), "/" + list, calendar.today().toString()))
-                .doesNotContain("Esta página muestra lo de hoy");
+                .doesNotContain("Esta página muestra la información actual");
         assertThat(mvc.perform(get("/api/" + list)
                                 .queryParam("at", before.toString())
                                 .with(as.person(stage.director())))
@@ -315,7 +315,7 @@ class DayOfThePastTest {
                         .andReturn()
                         .getResponse()
                         .getContentAsString(StandardCharsets.UTF_8))
-                .contains("Esto es siempre lo de hoy");
+                .contains("Esta consulta solo muestra información actual");
     }
 
     private String page(UUID person, String path, String at) throws Exception {

@@ -89,7 +89,7 @@ class GatesByTwoTest extends ProjectJourney {
         assertThat(project(project).path("decider").path("rule").asString()).isEqualTo("CHAIR");
         assertThat(page("director", "/projects/" + project))
                 .contains("Decide la presidencia del consejo")
-                .contains("Espera a " + as.view("chair").displayName());
+                .contains("A cargo de " + as.view("chair").displayName());
         JsonNode gate = tasks("chair", project).get(0);
         assertThat(gate.path("due").asString())
                 .as("nothing waits without a day")
@@ -235,8 +235,8 @@ class GatesByTwoTest extends ProjectJourney {
         assertThat(tasks("director", project)).isEmpty();
         assertThat(tasks("chair", project)).hasSize(1);
         assertThat(page("admin", "/community"))
-                .contains("Compuertas entre dos personas: de «No» a «Sí»")
-                .contains("Así lo dejó " + as.view("admin").displayName());
+                .contains("Segregación de funciones: de «No» a «Sí»")
+                .contains("Modificado por " + as.view("admin").displayName());
         client.put("admin", setting, Map.of("value", "OFF")).must(200);
         assertThat(tasks("director", project)).hasSize(1);
     }

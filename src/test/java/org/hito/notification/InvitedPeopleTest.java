@@ -59,7 +59,7 @@ class InvitedPeopleTest {
         mvc.perform(get(link)).andExpect(status().isOk()).andExpect(content().string(containsString("Berta Ossa")));
         mvc.perform(taking(link, "corta"))
                 .andExpect(status().isUnprocessableContent())
-                .andExpect(content().string(containsString("Al menos 10 caracteres")));
+                .andExpect(content().string(containsString("Mínimo 10 caracteres")));
         var in = mvc.perform(taking(link, PASSWORD))
                 .andExpect(redirectedUrl("/"))
                 .andReturn();
@@ -113,7 +113,7 @@ class InvitedPeopleTest {
         for (int i = 0; i < 4; i++) {
             forgotten.ask("alguien", "10.1.1.2").join();
         }
-        mvc.perform(get("/forgotten-password")).andExpect(content().string(not(containsString("Aquí no sale correo"))));
+        mvc.perform(get("/forgotten-password")).andExpect(content().string(not(containsString("El envío de correo no está configurado"))));
     }
 
     private String invited(String name) throws Exception {

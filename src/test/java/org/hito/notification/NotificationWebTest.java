@@ -99,7 +99,7 @@ class NotificationWebTest {
                         .with(as.visitor("professional"))))
                 .isEqualTo(302);
         String page = ok(get("/me/notifications").with(as.visitor("professional")));
-        assertThat(page).contains("No hay un correo para usted").contains("value=\"NEVER\" selected=\"selected\"");
+        assertThat(page).contains("Su cuenta no tiene correo").contains("value=\"NEVER\" selected=\"selected\"");
     }
 
     @Test
@@ -115,9 +115,9 @@ class NotificationWebTest {
         String queue = ok(get("/api/mail-queue/mails?state=WAITING").with(as.person("admin")));
         assertThat(queue).doesNotContain("M1 que nadie").doesNotContain("@test.example");
         assertThat(ok(get("/mail-queue").with(as.visitor("admin"))))
-                .contains("connection refused", "Intentar todos ahora")
+                .contains("connection refused", "Reintentar todos")
                 .doesNotContain("M1 que nadie");
-        assertThat(ok(get("/mail-queue").with(as.visitor("auditor")))).doesNotContain("Intentar");
+        assertThat(ok(get("/mail-queue").with(as.visitor("auditor")))).doesNotContain("Reintentar");
 
         door.shut = Optional.empty();
         List<String> tried = JsonPath.read(queue, "$.items[?(@.tries > 0)].id");

@@ -225,7 +225,7 @@ class TellingTest {
         rounds.slow();
         rounds.round();
         assertThat(door.to(daily)).hasSize(1);
-        assertThat(door.to(daily).get(0).subject()).isEqualTo("Su día en Hito: 2 avisos");
+        assertThat(door.to(daily).get(0).subject()).isEqualTo("Resumen diario de Hito: 2 avisos");
         assertThat(door.to(daily).get(0).plain()).contains("* Votación abierta: M1", "* Votación abierta: M2");
         assertThat(door.to(never)).isEmpty();
     }
@@ -251,7 +251,7 @@ class TellingTest {
         rounds.slow();
         rounds.round();
         Mail mail = door.to(daily).get(1);
-        assertThat(mail.subject()).isEqualTo("Su día en Hito: un aviso");
+        assertThat(mail.subject()).isEqualTo("Resumen diario de Hito: un aviso");
         assertThat(mail.plain()).contains("Votación abierta: M2").doesNotContain("Votación abierta: M1");
     }
 

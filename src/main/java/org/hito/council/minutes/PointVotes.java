@@ -44,9 +44,10 @@ final class PointVotes {
         if (unread(voted)) {
             return part(voted, List.of(), List.of(words.say("secret.destroyed")));
         }
+        Choice choice = voted.item().choice();
         List<Fact> counts = marked == null
-                ? Stream.of(Vote.values()).map(vote -> fact(vote, tally)).toList()
-                : Stream.concat(marks(marked), Stream.of(fact(Vote.ABSTAIN, tally)))
+                ? Stream.of(Vote.values()).map(vote -> fact(vote, choice, tally)).toList()
+                : Stream.concat(marks(marked), Stream.of(fact(Vote.ABSTAIN, choice, tally)))
                         .toList();
         List<Fact> facts = new ArrayList<>(counts);
         facts.add(new Fact(words.say("vote.NOT_CAST"), SessionMinutes.number(tally.uncast())));
@@ -81,8 +82,13 @@ final class PointVotes {
                         "grounds"));
     }
 
-    private Fact fact(Vote vote, Tally tally) {
-        return new Fact(words.say("vote." + vote), SessionMinutes.number(tally.count(vote)));
+    /** Marking no option in an election is a blank vote, which is not the same as an abstention in Colombia. */
+    private String label(Vote vote, @Nullable Choice choice) {
+        return words.say(vote == Vote.ABSTAIN && choice != null ? "vote.BLANK" : "vote." + vote);
+    }
+
+    private Fact fact(Vote vote, @Nullable Choice choice, Tally tally) {
+        return new Fact(label(vote, choice), SessionMinutes.number(tally.count(vote)));
     }
 
     private static Stream<Fact> marks(ChoiceCount count) {
@@ -137,7 +143,7 @@ final class PointVotes {
         Ballot ballot = seat.counted();
         return ballot != null && choice != null && !ballot.chosen().isEmpty()
                 ? choice.names(ballot.chosen())
-                : List.of(words.say("vote." + (ballot == null ? silence(seat) : ballot.vote())));
+                : List.of(ballot == null ? words.say("vote." + silence(seat)) : label(ballot.vote(), choice));
     }
 
     /** The name, and that somebody else wrote the vote down. */
@@ -155,7 +161,7 @@ final class PointVotes {
         Ballot ballot = seat.counted();
         if (ballot != null) {
             String said = choice == null || ballot.chosen().isEmpty()
-                    ? words.say("vote." + ballot.vote())
+                    ? label(ballot.vote(), choice)
                     : choice.named(ballot.chosen());
             return sources.phoned(voted, seat)
                     .map(it -> words.say("by-phone", said, words.name(it.writtenBy()), words.moment(it.at())))
@@ -225,7 +231,7 @@ final class PointVotes {
                         .filter(it -> hand.stands(it) && !it.chosen().isEmpty())
                         .map(it -> choice.named(it.chosen()))
                         .findFirst()
-                        .orElse(words.say("vote." + hand.vote()));
+                        .orElse(label(hand.vote(), choice));
     }
 
     private String institution(ShownHand hand) {

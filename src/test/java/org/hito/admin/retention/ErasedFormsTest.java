@@ -94,7 +94,7 @@ class ErasedFormsTest {
                 .containsExactly("Juan Carlos");
         assertThat(JsonPath.<Integer>read(outlook, "$.shared")).isEqualTo(3);
         assertThat(page(person))
-                .contains("que Hito conoce: Juan " + barrientos + " · Carlos " + cuervo, "nombres de pila")
+                .contains("registrada: Juan " + barrientos + " · Carlos " + cuervo, "nombres de pila")
                 .doesNotContain("??");
 
         erase(person);

@@ -175,9 +175,9 @@ class ErasureIT {
         String page = "/people/" + person + "/erasure";
         assertThat(Answer.of(mvc, 200, get(page).with(as.visitor("admin"))))
                 .contains("<progress", page + "?whole=true")
-                .doesNotContain("Borrar para siempre");
+                .doesNotContain("Borrar definitivamente");
         assertThat(Answer.of(mvc, 200, get(page).param("whole", "true").with(as.visitor("admin"))))
-                .contains("Borrar para siempre", "Asientos de la historia");
+                .contains("Borrar definitivamente", "Registros del historial");
         assertThat(Answer.of(mvc, 200, get("/retention").param("q", mark).with(as.visitor("admin"))))
                 .contains("/people/" + person + "/erasure");
         send(403, "auditor", post(path), "{\"ground\":\"REQUEST\"}");
@@ -214,8 +214,8 @@ class ErasureIT {
                         200,
                         get("/initiatives/" + stage.initiative() + "/history/" + entry)
                                 .with(as.visitor("auditor"))))
-                .contains("Lo dijo [borrado", "De este asiento se borraron datos")
-                .doesNotContain("No está como se escribió");
+                .contains("Lo dijo [borrado", "Se borraron datos de este registro")
+                .doesNotContain("Este registro fue alterado");
         byte[] zip = mvc.perform(get("/api/initiatives/" + stage.initiative() + "/proof.zip")
                         .with(as.person("auditor")))
                 .andReturn()
@@ -228,13 +228,13 @@ class ErasureIT {
                 .doesNotContain(mark);
         long erased = standing.inTrail().get(0).entry();
         assertThat(Answer.of(mvc, 200, get("/retention").with(as.visitor("auditor"))))
-                .contains("90 días desde que se envían", "Los borró ", "/audit/streams/system/" + erased + "\"");
+                .contains("90 días desde que se envían", "Borrados por ", "/audit/streams/system/" + erased + "\"");
         assertThat(Answer.of(mvc, 200, get("/audit/streams/system/" + erased).with(as.visitor("auditor"))))
                 .contains("borró los datos de una persona");
         assertThat(send(200, "auditor", get("/api/audit/search?kind=keeping&person=admin"), null))
                 .contains("audit.value-erased");
         assertThat(Answer.of(mvc, 200, get("/audit/search.csv?kind=keeping").with(as.visitor("auditor"))))
-                .contains("Conservación\",\"Person admin borró datos de una persona en el asiento")
+                .contains("Conservación\",\"Person admin borró datos de una persona en el registro")
                 .doesNotContain("Consultas de auditoría");
         String telling = jdbc.sql(
                         "SELECT seq FROM audit_entry WHERE stream = ? AND event = 'audit.value-erased' ORDER BY seq LIMIT 1")
@@ -263,8 +263,8 @@ class ErasureIT {
         send(409, "admin", post(account + "/password-link"), null);
         send(409, "admin", put(account + "/password"), "{\"password\":\"una clave larga de nadie\"}");
         assertThat(Answer.of(mvc, 200, get("/people/" + person).with(as.visitor("admin"))))
-                .contains("cerrada para siempre")
-                .doesNotContain("Puede entrar", "Crear un enlace", "name=\"displayName\"");
+                .contains("cerrada definitivamente")
+                .doesNotContain("Puede ingresar", "Crear un enlace", "name=\"displayName\"");
     }
 
     @Test
@@ -310,15 +310,15 @@ class ErasureIT {
         assertThat(told(erased))
                 .contains(
                         "Se borró · De la persona",
-                        "Se borró · En asientos de la historia",
-                        "Se queda · En decisiones, actas y expedientes",
+                        "Se borró · En registros del historial",
+                        "Se conserva · En decisiones, actas y expedientes",
                         "Ley 962 de 2005",
                         moments.day(until))
                 .doesNotContain("keeping.erasure", "keeping.why", "??");
         assertThat(Answer.of(mvc, 200, get("/retention").with(as.visitor("auditor"))))
                 .contains(
                         "id=\"erasure-" + erased.entry(),
-                        "\"/audit/streams/system/" + erased.entry() + "\">Ver el asiento ",
+                        "\"/audit/streams/system/" + erased.entry() + "\">Ver el registro ",
                         moments.day(until));
         assertThat(Answer.of(mvc, 302, get("/people/" + person + "/erasure").with(as.visitor("auditor"))))
                 .isEmpty();
@@ -336,14 +336,14 @@ class ErasureIT {
         StandingErasures.Erased erased = erased(secretary);
         assertThat(erased.acts()).isPositive();
         assertThat(told(erased))
-                .contains("Su nombre: la ley manda guardar", "Su correo y su acceso sí se borran", "Se queda · Hasta");
+                .contains("Su nombre: la ley exige conservar", "Su correo y su acceso sí se borran", "Se conserva · Hasta");
         assertThat(Answer.of(mvc, 200, get("/retention").with(as.visitor("auditor"))))
                 .contains("Los datos de "
                         + jdbc.sql("SELECT display_name FROM person WHERE id = ?")
                                 .param(secretary)
                                 .query(String.class)
                                 .single()
-                        + ", menos su nombre");
+                        + ", excepto su nombre");
     }
 
     private StandingErasures.Erased erased(UUID who) {
@@ -368,7 +368,7 @@ class ErasureIT {
                         get("/people/" + person + "/erasure")
                                 .param("whole", "true")
                                 .with(as.visitor("admin"))))
-                .contains("Sus papeles:", ">Profesional<", ">Secretaría<");
+                .contains("Sus roles:", ">Profesional<", ">Secretaría<");
 
         send(204, "admin", post("/api/people/" + person + "/erasure"), "{\"ground\":\"REQUEST\"}");
 
@@ -389,14 +389,14 @@ class ErasureIT {
         String path = "/api/people/" + person + "/erasure";
         for (String none : List.of("", "BECAUSE")) {
             assertThat(send(400, "admin", post(path), "{\"ground\":\"%s\"}".formatted(none)))
-                    .contains("Elija por qué se borra", "REQUEST", "TIME_OVER");
+                    .contains("Elija el motivo del borrado", "REQUEST", "TIME_OVER");
             assertThat(Answer.of(
                             mvc,
                             400,
                             post("/people/" + person + "/erasure")
                                     .param("ground", none)
                                     .with(as.visitor("admin"))))
-                    .contains("Elija por qué se borra");
+                    .contains("Elija el motivo del borrado");
         }
         assertThat(tablesWith(mark)).as("nothing is erased").isNotEmpty();
         send(204, "admin", post(path), "{}");

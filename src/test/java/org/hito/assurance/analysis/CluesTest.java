@@ -80,7 +80,7 @@ class CluesTest {
 
         assertThat(Answer.of(mvc, 200, get("/audit/clues?clue=LATE").with(as.visitor(auditor))))
                 .as("everything was looked through for the list before this one")
-                .contains("Qué se busca")
+                .contains("Tipo de alerta")
                 .doesNotContain("Todavía se están revisando");
     }
 

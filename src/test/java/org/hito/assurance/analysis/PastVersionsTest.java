@@ -93,7 +93,7 @@ class PastVersionsTest {
                 .containsExactly(tuple(Kind.CHANGED, "vote", "Rechazar, Abstenerse", "Negar, No opinar"));
         UUID anybody = scene.person("anybody", null);
         assertThat(page(anybody, "/versions?of=tested-choice:2"))
-                .contains("ofrece otras opciones", "Opciones: Aprobar · Aprobar con condiciones", "Negar · No opinar");
+                .contains("cambiaron sus opciones", "Opciones: Aprobar · Aprobar con condiciones", "Negar · No opinar");
         assertThat(page(anybody, "/versions?of=vote-on-milestone:1")).contains("Rechazar · Abstenerse");
     }
 

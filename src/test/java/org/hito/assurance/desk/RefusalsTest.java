@@ -81,8 +81,8 @@ class RefusalsTest {
         String page =
                 Answer.of(mvc, 200, get("/audit/streams/system/" + entry.get(0)).with(as.visitor(reader)));
         assertThat(page.substring(0, page.indexOf("Datos técnicos")))
-                .contains("Desde qué dirección de red", "127.0.0.1", "Esto lo hace la auditoría");
-        assertThat(page).doesNotContain("Su papel no incluye esta acción");
+                .contains("Dirección IP", "127.0.0.1", "Esta acción corresponde a la auditoría");
+        assertThat(page).doesNotContain("Su rol no permite esta acción");
     }
 
     @Test

@@ -191,11 +191,11 @@ class TrailSearchTest {
                 "/audit/search?words=uno&")) {
             assertThat(read(200, auditor, page + days))
                     .as(page)
-                    .contains("El primer día (2 oct 2026) es posterior al último (2 ene 2026)")
+                    .contains("La fecha inicial (2 oct 2026) es posterior a la final (2 ene 2026)")
                     .doesNotContain("Nada coincide", "class=\"empty\"");
         }
         assertThat(read(200, auditor, "/audit/search?from=2026-01-02&to=2026-10-02"))
-                .doesNotContain("es posterior al último");
+                .doesNotContain("es posterior a la final");
     }
 
     @Test
@@ -270,7 +270,7 @@ class TrailSearchTest {
                     .as(signs)
                     .isEmpty();
             assertThat(read(200, auditor, "/audit/search?words=" + typed(signs)))
-                    .contains("Se busca por letras y cifras");
+                    .contains("La búsqueda ignora los símbolos");
         }
         String found = read(200, auditor, SEARCH + typed("<b>") + "&limit=200");
         assertThat(about(found)).contains(person.toString());
@@ -288,8 +288,8 @@ class TrailSearchTest {
         }
 
         String start = read(200, auditor, "/");
-        assertThat(start.substring(start.indexOf("Lo último que pasó")))
-                .doesNotContain("exportó", "comprobó la integridad");
+        assertThat(start.substring(start.indexOf("Actividad reciente")))
+                .doesNotContain("exportó", "verificó la integridad");
     }
 
     @Test
@@ -328,7 +328,7 @@ class TrailSearchTest {
         List<String> lines = read(200, auditor(), "/audit/search.csv?kind=role&words=" + body)
                 .lines()
                 .toList();
-        int whom = List.of(lines.get(0).split(",")).indexOf("\"A quién\"");
+        int whom = List.of(lines.get(0).split(",")).indexOf("\"Beneficiario\"");
         assertThat(lines.stream().skip(1).map(it -> it.split("\",\"")[whom]))
                 .as("who was given a seat")
                 .isNotEmpty()

@@ -65,7 +65,7 @@ class FindingTest {
         assertThat(Answer.of(mvc, 200, get(page).with(as.visitor(owner))))
                 .doesNotContain(task)
                 .as("the owner sees which entry it is about")
-                .contains("Asiento 1 de");
+                .contains("Registro 1 de");
         assertThat(Answer.of(mvc, 200, get("/audit/streams/system/1").with(as.visitor(auditor))))
                 .as("the entry tells of it")
                 .contains(page);
@@ -82,12 +82,12 @@ class FindingTest {
         int last = JsonPath.read(told, "$.items[0].seq");
         assertThat(Answer.of(mvc, 200, get(page).with(as.visitor(auditor))))
                 .as("an auditor is led to its entries")
-                .contains("/audit/streams/system/" + last + "\"", "Asiento " + last + " de");
+                .contains("/audit/streams/system/" + last + "\"", "Registro " + last + " de");
         assertThat(Answer.of(mvc, 200, get(page).with(as.visitor(owner))))
                 .doesNotContain("/audit/streams/system/" + last);
         assertThat(Answer.of(mvc, 200, get("/audit/streams/system/" + last).with(as.visitor(auditor))))
                 .as("its entry names it as its page does, and folds none of it")
-                .containsPattern("(?s)<th[^>]*>Título</th>.*<th[^>]*>Por qué</th>.*Está completo.*Datos técnicos")
+                .containsPattern("(?s)<th[^>]*>Título</th>.*<th[^>]*>Motivo</th>.*Está completo.*Datos técnicos")
                 .doesNotContain(">Palabras<", ">Texto<");
     }
 
@@ -116,16 +116,16 @@ class FindingTest {
         assertThat(visit(auditor, get("/"))).doesNotContain(page + "\"");
         assertThat(visit(admin, get("/people/" + owner)))
                 .as("whoever closes the account is told what waits")
-                .contains("Responder al hallazgo", "Antes de cerrarlo");
+                .contains("Responder al hallazgo", "Antes de desactivar su acceso");
         assertThat(visit(admin, get("/people/" + owner + "/erasure?whole=true")))
                 .contains("Responder al hallazgo");
 
         send(200, admin, patch("/api/people/" + owner), "{\"enabled\":false}");
-        assertThat(visit(admin, get("/people/" + owner))).contains("esto sigue esperando");
+        assertThat(visit(admin, get("/people/" + owner))).contains("Defina quién asume sus pendientes");
         assertThat(JsonPath.<String>read(send(200, admin, get("/api/people/" + owner + "/waiting"), ""), "$[0].name"))
                 .isEqualTo("Responder al hallazgo");
-        assertThat(visit(auditor, get("/"))).contains(page + "\"", "quien debía responder ya no puede entrar");
-        assertThat(visit(auditor, get(page))).contains("ya no puede entrar", "/owner\"");
+        assertThat(visit(auditor, get("/"))).contains(page + "\"", "quien debía responder ya no puede ingresar");
+        assertThat(visit(auditor, get(page))).contains("ya no puede ingresar", "/owner\"");
 
         send(404, next, post("/api" + page + "/owner"), handOn.formatted(next));
         send(422, auditor, post("/api" + page + "/owner"), handOn.formatted(owner));
@@ -138,7 +138,7 @@ class FindingTest {
         complete(next, "answer-finding", "{\"data\":{\"answer\":\"Aquí está\"}}");
         complete(auditor, "judge-answer", "{\"data\":{\"decision\":\"CLOSE\",\"grounds\":\"Está completo\"}}");
         send(409, auditor, post("/api" + page + "/owner"), handOn.formatted(admin));
-        assertThat(visit(auditor, get("/audit/search?words=" + next))).contains("para que responda hasta el");
+        assertThat(visit(auditor, get("/audit/search?words=" + next))).contains("para que responda a más tardar el");
     }
 
     /** The owner may also be changed while all can answer, from the page. */
@@ -158,7 +158,7 @@ class FindingTest {
         assertThat(send(404, owner, get("/api/findings/" + id), ""))
                 .as("whoever had it knows that there is one")
                 .contains("a otra persona");
-        assertThat(visit(owner, get("/"))).contains("a otra persona el hallazgo «Falta un recibo»", "next");
+        assertThat(visit(owner, get("/"))).contains("reasignó el hallazgo «Falta un recibo»", "next");
         assertThat(send(200, auditor, get("/api/audit/search?kind=access&person=owner-" + owner), ""))
                 .as("and was refused nothing")
                 .doesNotContain("access.refused");
@@ -177,14 +177,14 @@ class FindingTest {
         assertThat(visit(auditor, get(page))).contains(page + "/owner\"").doesNotContain("Respondió ");
         complete(owner, "answer-finding", "{\"data\":{\"answer\":\"Aquí está\"}}");
 
-        assertThat(send(409, auditor, post(path + "/owner"), handOn)).contains("ya tiene respuesta");
+        assertThat(send(409, auditor, post(path + "/owner"), handOn)).contains("tiene una respuesta");
         assertThat(visit(auditor, get(page))).contains("Respondió ").doesNotContain(page + "/owner\"");
         assertThat(visit(owner, get(page))).contains("Aquí está");
 
         complete(auditor, "judge-answer", "{\"data\":{\"decision\":\"RETURN\",\"grounds\":\"Falta la fecha\"}}");
         assertThat(visit(auditor, get(page))).contains(page + "/owner\"").doesNotContain("Respondió ");
         send(200, auditor, post(path + "/owner"), handOn);
-        assertThat(visit(owner, get("/"))).contains("a otra persona el hallazgo", page + "\"");
+        assertThat(visit(owner, get("/"))).contains("reasignó el hallazgo", page + "\"");
         assertThat(visit(owner, get(page)))
                 .as("what was answered stays readable")
                 .contains("Aquí está");
@@ -209,7 +209,7 @@ class FindingTest {
         send(409, auditor, post(path + "/review"), "");
 
         send(200, admin, patch("/api/people/" + writer), "{\"enabled\":false}");
-        assertThat(visit(auditor, get("/"))).contains("quien lo escribió ya no puede revisar la respuesta");
+        assertThat(visit(auditor, get("/"))).contains("quien lo registró ya no puede revisar la respuesta");
         assertThat(visit(auditor, get(path.replace("/api", "")))).contains("/review\"");
         send(200, auditor, post(path + "/review"), "");
         complete(auditor, "judge-answer", "{\"data\":{\"decision\":\"RETURN\",\"grounds\":\"Falta la fecha\"}}");

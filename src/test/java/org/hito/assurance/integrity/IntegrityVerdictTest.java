@@ -31,7 +31,7 @@ import org.springframework.test.web.servlet.MockMvc;
 class IntegrityVerdictTest {
 
     private static final String WARNING = "integrityWarning";
-    private static final String PAGE_WARNING = "se cambió fuera de Hito";
+    private static final String PAGE_WARNING = "se modificó fuera de Hito";
 
     @Autowired
     CreationScene scene;
@@ -86,8 +86,8 @@ class IntegrityVerdictTest {
                     .contains("ballot");
             assertThat(isWhole()).isFalse();
             assertThat(page(auditor, initiative + "/history/verification"))
-                    .contains("no pasa la comprobación", "/rounds/" + round)
-                    .doesNotContain("está íntegra");
+                    .contains("no pasa la verificación", "/rounds/" + round)
+                    .doesNotContain("está íntegro");
             assertThat(JsonPath.<List<Boolean>>read(
                             api(auditor, "/api/audit/verification"),
                             "$[?(@.stream == 'initiative:" + stage.initiative() + "')].whole"))
@@ -102,7 +102,7 @@ class IntegrityVerdictTest {
         }
 
         assertThat(isWhole()).isTrue();
-        assertThat(page(auditor, initiative + "/history/verification")).contains("está íntegra");
+        assertThat(page(auditor, initiative + "/history/verification")).contains("está íntegro");
         endpoints.forEach(it -> assertThat(api(chair, it)).as(it).doesNotContain(WARNING));
         assertThat(printed(chair, pdf)).doesNotContain("Advertencia");
         assertThat(printed(stage.director(), "/api/portfolio/report")).doesNotContain("Puede haberse");

@@ -134,10 +134,10 @@ class DecisionProofTest {
         assertThat(proof.text("index.html"))
                 .as("whoever only reads it is told as well")
                 .contains(
-                        "Algo de esta prueba se cambió fuera de Hito",
-                        "La historia dice «Aprobar»; aquí se lee «Rechazar»")
+                        "Parte de esta prueba se modificó fuera de Hito",
+                        "En el historial figura «Aprobar»; aquí figura «Rechazar»")
                 .containsPattern("href=\"history/initiative-[^\"]+#\\d+\"");
-        assertThat(proof.text("index.en.html")).contains("Something in this proof was changed outside Hito");
+        assertThat(proof.text("index.en.html")).contains("Part of this proof was changed outside Hito");
 
         jdbc.update(
                 "UPDATE council_round_seat SET recusal = 'DECLARED', recused_at = now() WHERE round = ? AND holder = ?",
@@ -163,7 +163,7 @@ class DecisionProofTest {
         String index = HtmlUtils.htmlUnescape(
                 UnpackedProof.of(zip(council.chair()), folder).text("index.html"));
         assertThat(index)
-                .containsPattern("pide su impedimento: Su firma vende el terreno")
+                .containsPattern("presentó una recusación: Su firma vende el terreno")
                 .containsPattern("lo aceptó: He visto la oferta")
                 .containsOnlyOnce("He visto la oferta");
     }

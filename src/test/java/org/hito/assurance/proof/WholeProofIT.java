@@ -100,7 +100,7 @@ class WholeProofIT {
         assertThat(proof.files().stream().filter(it -> it.matches("decisions/[^.]+\\.html")))
                 .as("each vote tells what was asked, also where it was asked before")
                 .isNotEmpty()
-                .allSatisfy(page -> assertThat(proof.text(page).split("Qué se pide al consejo", -1))
+                .allSatisfy(page -> assertThat(proof.text(page).split("Solicitud al consejo", -1))
                         .hasSameSizeAs(proof.text(page).split("votación terminada el", -1)));
         List<Map<String, Object>> attached = jdbc.queryForList(
                 """
@@ -182,7 +182,7 @@ class WholeProofIT {
         UUID auditor = people.findByUsername("auditor").orElseThrow().id();
         UnpackedProof proof = fits(actor.as(Actor.person(auditor), () -> proofs.ofDecision((UUID) voted.get("round"))));
         assertThat(proof.text("index.html")).contains("Votó " + voted.get("name") + ", suplente");
-        assertThat(proof.text("index.en.html")).contains("Voted by " + voted.get("name") + ", substitute");
+        assertThat(proof.text("index.en.html")).contains("Cast by " + voted.get("name") + ", substitute");
     }
 
     /** What was put to the council and how votes were given, as the page of the round says. */
@@ -200,7 +200,7 @@ class WholeProofIT {
                 .text("index.html");
         assertThat(HtmlUtils.htmlUnescape(index))
                 .contains(
-                        "Qué se pide al consejo",
+                        "Solicitud al consejo",
                         String.valueOf(shown.get("text")).lines().findFirst().orElseThrow())
                 .contains("<small>a mano alzada</small>", "votación terminada el");
     }

@@ -332,7 +332,7 @@ class DecisionRegisterTest {
         try (var document = Loader.loadPDF(pdf)) {
             assertThat(document.getDocumentCatalog().getMarkInfo().isMarked()).isTrue();
             assertThat(new PDFTextStripper().getText(document))
-                    .contains("Decisiones", "=1+1 \"Feria\", sede", "Resultado: Aprobado", "Aprobar 2");
+                    .contains("Decisiones", "=1+1 \"Feria\", sede", "Resultado: Aprobado", "2 votos a favor");
         }
         assertThat(page(council.chair(), "/decisions?q=feria")).contains("format=pdf&amp;q=feria");
         assertThat(jdbc.sql(
@@ -396,7 +396,7 @@ class DecisionRegisterTest {
                 .contains("/bodies/" + council.body() + "/members");
         assertThat(page(members.get(1), "/bodies/" + council.body())).doesNotContain("/members");
         assertThat(page(council.chair(), "/bodies/" + council.body() + "/members"))
-                .contains("Registro de cada miembro", "1 ya resuelta");
+                .contains("Participación de los miembros", "1 ya resuelta");
     }
 
     @Test

@@ -141,7 +141,7 @@ class ElectionTest {
 
         assertThat(minutes(session, secretary))
                 .containsOnlyOnce("• Dos años")
-                .contains("El recuento se muestra al cierre", " preside el consejo desde el ")
+                .contains("El conteo se muestra al cierre", " preside el consejo desde el ")
                 .doesNotContain("Hasta ahora", "no se elegiría");
     }
 

@@ -121,7 +121,7 @@ class LastMinutesTest {
         client.ok(
                 council.members().get(1), post(minutes + "/points/0/comments"), "{\"text\":\"Falta quién presentó\"}");
         assertThat(page(session))
-                .contains("El acta se comenta hasta el", minutes.substring("/api".length()) + "/draft");
+                .contains("El acta recibe comentarios hasta el", minutes.substring("/api".length()) + "/draft");
 
         begun(session);
         client.refused(409, secretary, post(session + "/items/1/open"), null);

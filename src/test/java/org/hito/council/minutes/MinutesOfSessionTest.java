@@ -163,29 +163,29 @@ class MinutesOfSessionTest {
                 .contains("Fecha 12 de marzo de 2027, de 15:04 a 16:07")
                 .contains(
                         "Convocatoria Primera convocatoria: member0, el 1 de marzo de 2027, 09:00, para el 12 de marzo de 2027, 15:00")
-                .contains("Cómo se convocó Por correo a cada miembro")
-                .contains("Estuvieron representados 6 de 7 asientos.")
+                .contains("Medio de convocatoria Por correo a cada miembro")
+                .contains("Asistieron 6 de 7 miembros.")
                 .contains("Entidad 4 (Miembro) Suplente Gómez, en representación de member3 Por suplente 15:04 16:02")
-                .contains("Entidad 5 (Miembro) member4 En persona 15:42, después del inicio")
-                .contains("Entidad 6 (Miembro) member5 A distancia 15:04 16:02")
+                .contains("Entidad 5 (Miembro) member4 Presencial 15:42, después del inicio")
+                .contains("Entidad 6 (Miembro) member5 Virtual 15:04 16:02")
                 .contains("Entidad 7 (Miembro) member6 No asistió")
                 .contains("1. Movilizar la moda (Hito): Aprobado con condiciones.")
                 .contains("2. Mapa del cluster (Hito): Devuelto.")
                 .contains("3. Plan de acción (Hito): Sin quórum.")
                 .contains("Entidad 3, member2: Impedimento declarado. Razones: Somos proveedores")
-                .contains("A favor 1 A favor con condiciones 3 Por devolver 0 En contra 0 En blanco 0 Sin emitir 2")
+                .contains("A favor 1 A favor con condiciones 3 Por devolver 0 En contra 0 Abstención 0 Sin emitir 2")
                 .contains("Entidad 4 Suplente Gómez, en representación de member3 A favor con condiciones")
-                .contains("Entidad 3 member2 Impedido, no vota")
-                .contains("Podían votar 6 asientos; votaron 4, 1 a favor y 3 a favor con condiciones.")
+                .contains("Entidad 3 member2 Con impedimento, no vota")
+                .contains("Podían votar 6 miembros; votaron 4, 1 a favor y 3 a favor con condiciones.")
                 .contains("A favor con condiciones (3): ")
                 .contains("Firmar el convenio Director Núñez 3 de mayo de 2027")
                 .contains("Sumar dos universidades Director Núñez 1 de junio de 2027")
                 .contains("Por devolver 4")
-                .contains("No hubo quórum: 3 asientos presentes; hacían falta 4.")
+                .contains("No hubo quórum: 3 miembros presentes; se requerían 4.")
                 .contains("member1, 15:42: Pido que conste mi apoyo.")
                 .contains("member0 Presidencia «Así fue.» Firmó el 12 de marzo de 2027, 16:07")
                 .contains("Señora Peña Secretaría «Doy fe.» Firmó el 12 de marzo de 2027, 16:07")
-                .contains("Está firmada y no cambia más.");
+                .contains("El acta está firmada y no admite cambios.");
     }
 
     private UUID administrator() {

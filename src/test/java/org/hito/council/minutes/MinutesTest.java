@@ -81,7 +81,7 @@ class MinutesTest {
                 .contains("12 de marzo de 2027, de 15:04 a 16:36")
                 .contains("Salón Botero, calle 53 núm. 45-77")
                 .contains("Señora Peña, el 4 de marzo de 2027, 15:00, para el 12 de marzo de 2027, 15:00")
-                .contains("Estuvieron representados 6 de 7 asientos.")
+                .contains("Asistieron 6 de 7 miembros.")
                 .contains("Suplente Gómez, en representación de member3")
                 .contains("15:42, después del inicio")
                 .contains("Entidad 7 (Miembro) member6 No asistió")
@@ -90,10 +90,10 @@ class MinutesTest {
                 .contains("3. Plan de acción (Hito): Sin quórum.")
                 .contains("Entidad 3, member2: Impedimento declarado. Razones: Somos proveedores")
                 .contains("Firmar el convenio Director Núñez 1 de mayo de 2031")
-                .contains("No hubo quórum: 3 asientos presentes; hacían falta 4.")
+                .contains("No hubo quórum: 3 miembros presentes; se requerían 4.")
                 .contains("member1, 15:50: Pido que conste mi apoyo.")
                 .contains("Huella del texto (SHA-256) " + minutes.digest())
-                .contains("Borrador: falta que la apruebe quien presidió.");
+                .contains("Borrador: pendiente de aprobación por quien presidió.");
         assertThat(part(minutes, "Votos").facts())
                 .extracting(it -> it.label() + " " + it.value())
                 .containsExactly(
@@ -101,9 +101,9 @@ class MinutesTest {
                         "A favor con condiciones 3",
                         "Por devolver 0",
                         "En contra 0",
-                        "En blanco 0",
+                        "Abstención 0",
                         "Sin emitir 2");
-        assertThat(part(minutes, "Lo que era posible antes de cada voto")
+        assertThat(part(minutes, "Resultados posibles antes de cada voto")
                         .table()
                         .rows())
                 .hasSize(6)
@@ -116,7 +116,7 @@ class MinutesTest {
     void an_ordinary_session_is_two_pages_and_an_annex() throws IOException {
         byte[] pdf = paper.of(told(scene.council()), "es");
 
-        assertThat(Paper.page(pdf, "Sin firma todavía")).isEqualTo(2);
+        assertThat(Paper.page(pdf, "Firma pendiente")).isEqualTo(2);
         assertThat(Paper.page(pdf, "Anexo. Votación del punto 1")).isEqualTo(3);
     }
 
@@ -162,7 +162,7 @@ class MinutesTest {
                 .containsExactly(SignsAs.SECRETARY, SignsAs.CHAIR);
         String read = Paper.text(paper.of(signed, "es"));
         assertThat(read)
-                .contains("Está firmada y no cambia más.")
+                .contains("El acta está firmada y no admite cambios.")
                 .contains("«" + STATEMENT + "» Firmó el")
                 .contains("Último punto de control firmado " + signed.checkpoint())
                 .contains(entry(council, MinutesTrail.DRAFTED).hash());

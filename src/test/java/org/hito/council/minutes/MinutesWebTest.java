@@ -165,7 +165,7 @@ class MinutesWebTest {
                 .param("statement", "Así fue")
                 .with(as.visitor(council.chair())));
         assertThat(page(council.secretary(), get(page)))
-                .contains("«Así fue» Firmó el", "Firmar el acta", "Falta que firme: ");
+                .contains("«Así fue» Firmó el", "Firmar el acta", "Pendiente de firma: ");
         assertThat(page(council.chair(), get("/inbox"))).doesNotContain("Acta por");
     }
 

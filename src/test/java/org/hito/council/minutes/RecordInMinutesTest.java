@@ -126,20 +126,20 @@ class RecordInMinutesTest {
         client.ok(secretary, post(session + "/close"), "{}");
 
         assertThat(written())
-                .contains("Estuvieron representados 5 de 5 asientos.")
+                .contains("Asistieron 5 de 5 miembros.")
                 .contains("Entidad 3 (Miembro) substitute, en representación de member2 Por suplente " + began + " "
                         + holderCame)
-                .contains("Entidad 3 (Miembro) member2 En persona " + holderCame + " " + emptied)
-                .contains("Entidad 2 (Miembro) member1 En persona " + began + " " + left)
-                .contains("Entidad 2 (Miembro) member1 En persona " + back + " Entidad 3")
+                .contains("Entidad 3 (Miembro) member2 Presencial " + holderCame + " " + emptied)
+                .contains("Entidad 2 (Miembro) member1 Presencial " + began + " " + left)
+                .contains("Entidad 2 (Miembro) member1 Presencial " + back + " Entidad 3")
                 .contains("A las " + began + " member1 (Entidad 2) se opuso a aprobarlo sin votación.")
                 .contains("Entidad 1 member0 A favor, a mano alzada")
                 .contains("Entidad 2 member1 A favor Entidad 3")
                 .contains("Entidad 3 substitute, en representación de member2 A favor, a mano alzada")
                 .contains("Entidad 4 member3 En contra No hay dinero")
                 .contains("Después votó en su dispositivo, y ese es el voto que cuenta.")
-                .contains("No hubo quórum: 2 asientos presentes; hacían falta 3.")
-                .contains("Podían votar 5 asientos; no votó ninguno, 0 a favor.")
+                .contains("No hubo quórum: 2 miembros presentes; se requerían 3.")
+                .contains("Podían votar 5 miembros; no votó ninguno, 0 a favor.")
                 .doesNotContain("A favor (2)");
     }
 
@@ -168,7 +168,7 @@ class RecordInMinutesTest {
         assertThat(written())
                 .contains("Entidad 3 substitute, en representación de member2 Votó en secreto")
                 .contains("Razón de un voto: Ayer no lo leí Razón de un voto: Zona sin agua")
-                .doesNotContain("En contra: Zona", "En blanco: Ayer");
+                .doesNotContain("En contra: Zona", "Abstención: Ayer");
     }
 
     private void council(CouncilRule rule) {

@@ -109,12 +109,12 @@ class WordsInMinutesTest {
         String spanish = Paper.text(paper.of(worded, "es"));
         assertThat(spanish)
                 .contains("Punto 1. Movilizar la moda de Antioquia")
-                .contains("Lo que se trató Ana expuso el plan. Se pidió un mapa.")
+                .contains("Desarrollo Ana expuso el plan. Se pidió un mapa.")
                 .contains("Además se trató Se agradeció a {la sede}.")
                 .contains("1. Movilizar la moda (Hito): Aprobado.");
         assertThat(spanish.indexOf("Punto 2.")).isLessThan(spanish.indexOf("Punto 1."));
         assertThat(Paper.text(paper.of(worded, "en")))
-                .contains("What was discussed Ana expuso el plan.")
+                .contains("Discussion Ana expuso el plan.")
                 .contains("Also discussed Se agradeció a {la sede}.");
         assertThat(worded.spanish().words()).containsAll(factsOf(drafted));
         assertThat(proofs.entryHash(worded)).isNotEqualTo(proofs.entryHash(drafted));
@@ -140,7 +140,7 @@ class WordsInMinutesTest {
         String again = page(200, council.secretary(), get(page));
         assertThat(again).contains("Lo que oyó la secretaria.");
         String refused = page(409, council.secretary(), typed(page, topic(again), "Lo que oyó la secretaria."));
-        assertThat(refused).contains("Lo que oyó la secretaria.", "Lo que oyó la presidencia.", "Nada se perdió");
+        assertThat(refused).contains("Lo que oyó la secretaria.", "Lo que oyó la presidencia.", "Esa versión aparece");
         String both = "Lo que oyó la presidencia. Lo que oyó la secretaria.";
         page(302, council.secretary(), typed(page, topic(refused), both));
 
@@ -160,7 +160,7 @@ class WordsInMinutesTest {
 
         assertThat(page(200, member, get("/inbox"))).contains("comente el borrador del acta núm. 1");
         assertThat(page(200, member, get("/minutes/" + id)))
-                .contains("Se comenta hasta el", "/minutes/" + id + "/draft");
+                .contains("Se reciben comentarios hasta el", "/minutes/" + id + "/draft");
         page(302, member, post("/minutes/" + id + "/points/1/comments").param("text", "Falta el plazo del mapa."));
         api(403, community.person("auditor", "AUDITOR"), post(path() + "/points/1/comments"), comment);
         api(409, council.chair(), post(path() + "/approve"), null);
@@ -198,7 +198,7 @@ class WordsInMinutesTest {
         api(200, council.secretary(), post(path() + "/points/1"), agreed(ofMember, ofOther));
 
         assertThat(Paper.text(paper.of(minutes(), "es")))
-                .contains("Lo que se acordó hacer")
+                .contains("Compromisos")
                 .contains("Llamar al alcalde member3")
                 .contains("Traer el mapa Pedro de la Alcaldía");
         String task = task(member);
@@ -229,7 +229,7 @@ class WordsInMinutesTest {
         String waiting = api(200, council.chair(), get("/api/minutes/votes"), null);
         String vote = JsonPath.<List<String>>read(waiting, "$.items[*].round").get(0);
         api(403, council.members().get(1), post("/api/minutes/votes/" + vote), null);
-        assertThat(page(200, council.chair(), get("/rounds/" + vote))).contains("Escribir el acta");
+        assertThat(page(200, council.chair(), get("/rounds/" + vote))).contains("Elaborar el acta");
         assertThat(page(200, council.chair(), get("/"))).contains("Votación por escrito sin acta: Movilizar la moda");
         assertThat(page(200, council.chair(), get("/bodies/" + council.body())))
                 .contains("Votaciones por escrito sin acta");

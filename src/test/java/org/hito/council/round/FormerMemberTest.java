@@ -93,7 +93,7 @@ class FormerMemberTest {
         assertThat(JsonPath.<List<String>>read(client.ok(successor, get(tasks), null), "$.items[*].id"))
                 .isEmpty();
         assertThat(Answer.of(mvc, 200, get(round).with(as.visitor(successor)).accept("text/html")))
-                .contains("Usted no vota aquí: cuando se abrió esta votación")
+                .contains("Usted no participa en esta votación: cuando se abrió,")
                 .doesNotContain("Falta su voto");
         assertThat(JsonPath.<List<String>>read(client.ok(former, get(tasks), null), "$.items[*].id"))
                 .as("the roll is frozen, so the vote is still the one of whoever sat there")

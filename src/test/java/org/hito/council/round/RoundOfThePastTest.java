@@ -68,7 +68,7 @@ class RoundOfThePastTest {
                 .isEqualTo(1);
         assertThat(page(council.director(), "")).contains("is-REJECT");
         assertThat(page(council.director(), firstDay))
-                .contains("is-cast", "comparado con el de hoy, diría quién votó qué")
+                .contains("is-cast", ", pues compararlo con el actual revelaría votos individuales")
                 .doesNotContain("is-REJECT");
 
         scene.vote(council, 3, Vote.APPROVE);

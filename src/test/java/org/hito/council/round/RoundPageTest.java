@@ -54,7 +54,7 @@ class RoundPageTest {
         String round = "/rounds/" + scene.last(council).id();
         assertThat(page(200, get(round).cookie(member)))
                 .contains("Resumen para el consejo", "Faltan 3 votos para el quórum.", "value=\"APPROVE\"");
-        assertThat(page(200, get(round + "?lang=en").cookie(member))).contains("3 votes are missing for the quorum.");
+        assertThat(page(200, get(round + "?lang=en").cookie(member))).contains("3 more votes are needed for a quorum.");
         String refused =
                 page(422, post(round + "/ballot").cookie(member).with(csrf()).param("vote", "REJECT"));
         assertThat(refused).contains("form-errors", "hf-failed");
@@ -92,7 +92,7 @@ class RoundPageTest {
                                 List.of())));
         String page = "/rounds/" + round;
         assertThat(page(200, get(page).cookie(as.cookie(auditor))))
-                .contains("Pide como condición", "Firmar con el puerto", "para el 1 mar 2199");
+                .contains("Condición propuesta", "Firmar con el puerto", "para el 1 mar 2199");
         assertThat(page(200, get(page).cookie(as.cookie(council.members().get(2)))))
                 .as("while it is open others read no ballots")
                 .doesNotContain("Firmar con el puerto");
@@ -112,7 +112,7 @@ class RoundPageTest {
                 folder.resolve("auditor"));
         assertThat(proof.text("index.html"))
                 .as("an open vote is told as well")
-                .contains("votación abierta hasta el", "Pide como condición: Firmar con el puerto");
+                .contains("votación abierta hasta el", "Condición propuesta: Firmar con el puerto");
         UnpackedProof ofTeam = UnpackedProof.of(
                 mvc.perform(get("/api/initiatives/" + council.initiative() + "/proof.zip")
                                 .with(as.person(council.director())))
@@ -129,7 +129,7 @@ class RoundPageTest {
         scene.vote(council, 3, Vote.APPROVE);
         assertThat(scene.last(council).open()).isFalse();
         assertThat(page(200, get(page).cookie(as.cookie(council.members().get(2)))))
-                .contains("Pide como condición", "Firmar con el puerto");
+                .contains("Condición propuesta", "Firmar con el puerto");
     }
 
     @Test
@@ -140,7 +140,7 @@ class RoundPageTest {
         String round = "/rounds/" + scene.last(council).id();
         page(302, post(round + "/recusals").cookie(member).with(csrf()).param("grounds", "Mi empresa se beneficia"));
         assertThat(page(200, get(round).cookie(member)))
-                .contains("Hay un impedimento suyo")
+                .contains("Usted tiene un impedimento")
                 .doesNotContain("Resumen para el consejo", "value=\"APPROVE\"");
         page(
                 302,

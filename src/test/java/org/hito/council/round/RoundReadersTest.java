@@ -73,7 +73,7 @@ class RoundReadersTest {
         scene.run(recused, () -> councils.recuse(round, "Es mi empresa"));
         scene.run(council.members().get(4), () -> councils.recuse(round, "Es de mi hermana"));
 
-        assertThat(page(council.chair(), round)).contains("Impedido").doesNotContain("Es mi empresa");
+        assertThat(page(council.chair(), round)).contains("Con impedimento").doesNotContain("Es mi empresa");
         assertThat(page(recused, round)).contains("Es mi empresa");
 
         for (int member = 0; member < 3; member++) {

@@ -87,7 +87,7 @@ class SecretBallotTest {
         List<UUID> members = council.members();
 
         String page = Answer.of(mvc, 200, get("/rounds/" + round).with(as.visitor(members.get(0))));
-        assertThat(page).contains("Se sabrá que usted votó, pero no qué votó");
+        assertThat(page).contains("Quedará constancia de que usted votó, pero nunca del sentido de su voto");
         Answer.of(
                 mvc,
                 302,
@@ -200,7 +200,7 @@ class SecretBallotTest {
         String waiting = Answer.of(mvc, 200, get(page).with(as.visitor(secretary)));
         assertThat(waiting)
                 .contains(
-                        "Falta el voto de: ", "Si alguien se retiró, anote su salida", "Se puede cerrar cuando termine")
+                        "Falta el voto de: ", "Si alguien se retiró, registre su salida", "Se puede cerrar cuando termine")
                 .doesNotContain("Contar los votos", page + "/close");
         String told = client.ok(secretary, get(session), null);
         assertThat(JsonPath.<List<String>>read(told, "$.agenda[0].awaited"))
@@ -269,7 +269,7 @@ class SecretBallotTest {
         client.ok(council.chair(), put(path + "/ballot"), approve);
         assertThat(scene.last(item).end().outcome()).isEqualTo(Outcome.APPROVED);
         assertThat(Answer.of(mvc, 200, get("/rounds/" + round.id()).with(as.visitor(council.chair()))))
-                .contains("Todos votaron igual");
+                .contains("La votación fue unánime,");
     }
 
     private ObjectNode withSecretMatter(UUID secretary, Before council) {

@@ -59,7 +59,7 @@ class RuleWebTest {
         assertThat(JsonPath.<String>read(made, "$.state")).isEqualTo("PLANNED");
         assertThat(JsonPath.<String>read(made, "$.settings.thresholdOf")).isEqualTo("SEATS");
         assertThat(JsonPath.<Boolean>read(made, "$.settings.substitutes")).isTrue();
-        assertThat(JsonPath.<String>read(made, "$.rule")).contains("art. 437", "No es ley");
+        assertThat(JsonPath.<String>read(made, "$.rule")).contains("art. 437", "Esta regla no es una exigencia legal");
         String seen = json(200, as(council.chair(), get(rules), null));
         assertThat(JsonPath.<List<String>>read(seen, "$.items[*].state")).containsExactly("PLANNED", "IN_FORCE");
         String first = json(200, as(council.chair(), get(rules + "?limit=1"), null));
@@ -146,7 +146,7 @@ class RuleWebTest {
             for (String answer : List.of(
                     json(400, as(council.admin(), post(rules), "{\"settings\":{" + wrong + "}}")),
                     json(400, as(council.admin(), put(settings), "{" + wrong + "}")))) {
-                assertThat(JsonPath.<String>read(answer, "$.detail")).contains(" 4 ", "3 asientos");
+                assertThat(JsonPath.<String>read(answer, "$.detail")).contains(" 4 ", "3 puestos");
             }
         }
         String seen = json(200, as(council.chair(), get(rules), null));
@@ -159,7 +159,7 @@ class RuleWebTest {
         Before council = scene.council(3);
         String body = "/api/bodies/" + council.body();
         String page = "/bodies/" + council.body();
-        String line = "Asientos vacantes dejan una regla sin alcance";
+        String line = "Las vacantes impiden cumplir la regla de votación";
         json(
                 201,
                 as(council.admin(), post(body + "/rules"), "{\"settings\":{\"quorum\":\"3\",\"minimumApprovals\":3}}"));
@@ -170,12 +170,12 @@ class RuleWebTest {
                 200,
                 as(council.admin(), delete(body + "/seats/" + council.seats().get(2) + "/holder"), null));
 
-        assertThat(beyond(vacated)).hasSize(2).allSatisfy(it -> assertThat(it).contains(" 3 ", "2 asientos ocupados"));
+        assertThat(beyond(vacated)).hasSize(2).allSatisfy(it -> assertThat(it).contains(" 3 ", "2 puestos ocupados"));
         assertThat(home(council.chair())).contains(line, page + "#rule-title");
         assertThat(home(council.admin())).contains(line, page + "#rule-title");
         assertThat(home(council.members().get(1))).doesNotContain(line);
         assertThat(Answer.of(mvc, 200, get(page).cookie(as.cookie(council.chair()))))
-                .contains("no habrá quórum hasta que la administración ocupe más asientos o cambie la regla");
+                .contains("no habrá quórum hasta que la administración ocupe más puestos o cambie la regla");
 
         json(
                 200,
@@ -204,7 +204,7 @@ class RuleWebTest {
                         post("/api/bodies/" + JsonPath.<String>read(made, "$.id") + "/seats"),
                         "{\"position\":\"CHAIR\",\"institution\":\"Cámara\",\"sector\":\"PRIVATE\"}"));
 
-        assertThat(beyond(seat)).singleElement(STRING).contains(" 2 para el quórum", "0 asientos");
+        assertThat(beyond(seat)).singleElement(STRING).contains(" 2 para el quórum", "0 puestos");
         assertThat(home(admin)).contains("/bodies/" + JsonPath.<String>read(made, "$.id") + "#rule-title");
     }
 
@@ -236,7 +236,7 @@ class RuleWebTest {
                         .with(csrf()));
         String refused = Answer.of(mvc, 200, get(page).accept("text/html").cookie(session));
         assertThat(refused)
-                .contains("La regla pide 9 para el quórum y este consejo tiene 3 asientos")
+                .contains("La regla exige 9 para el quórum y este consejo tiene 3 puestos")
                 .containsPattern("<details class=\"act\" id=\"adjust\" open")
                 .containsPattern("id=\"rule-quorum\"[^>]*value=\"9\"")
                 .containsPattern("id=\"rule-threshold\"[^>]*value=\"2/3\"")
@@ -285,7 +285,7 @@ class RuleWebTest {
                 .isEmpty();
         assertThat(JsonPath.<Object>read(seen, "$.tally.valid")).isNull();
         assertThat(JsonPath.<List<String>>read(seen, "$.possible"))
-                .containsExactly("Faltan 2 votos para el quórum.", "El recuento se muestra al cierre.");
+                .containsExactly("Faltan 2 votos para el quórum.", "El conteo se muestra al cierre.");
         String audited = json(200, as(scene.person("auditor", "AUDITOR"), get(path(council)), null));
         assertThat(JsonPath.<List<String>>read(audited, "$.roll[*].ballot.vote"))
                 .as("auditors read it in the history as well")

@@ -55,7 +55,7 @@ class TallyPolicyTest {
         assertThat(tally().outcome()).isNull();
         assertThat(tally(RECUSED, VACANT, RECUSED_AFTER_VOTING).outcome()).isNull();
         assertThat(tally(RECUSED).settled()).isFalse();
-        assertThat(spanish(tally(RECUSED))).containsExactly("Ningún asiento puede votar: hay que convocar de nuevo.");
+        assertThat(spanish(tally(RECUSED))).containsExactly("Ningún miembro puede votar: hay que convocar de nuevo.");
     }
 
     @Test
@@ -85,7 +85,7 @@ class TallyPolicyTest {
                         "Con 4 rechazos más queda rechazado.");
         assertThat(spanish(tally(APPROVE, REJECT, RETURN, REJECT, ABSENT, ABSENT, ABSENT)))
                 .containsExactly(
-                        "Hay quórum: han votado 4 de 7 asientos.",
+                        "Hay quórum: han votado 4 de 7 miembros.",
                         "Con 3 aprobaciones más queda aprobado.",
                         "Con 3 aprobaciones condicionadas más queda aprobado con condiciones.",
                         "Con 2 votos más por devolver queda devuelto.",
@@ -93,7 +93,7 @@ class TallyPolicyTest {
                         "Si se cerrara ahora, quedaría devuelto.");
         assertThat(spanish(tally(APPROVE, APPROVE, APPROVE, APPROVE, ABSENT, ABSENT, ABSENT)))
                 .containsExactly(
-                        "Hay quórum: han votado 4 de 7 asientos.",
+                        "Hay quórum: han votado 4 de 7 miembros.",
                         "Queda aprobado: los votos que faltan ya no lo cambian.");
     }
 
@@ -123,7 +123,7 @@ class TallyPolicyTest {
         assertThat(tally.quorumPossible()).isFalse();
         assertThat(tally.settled()).isFalse();
         assertThat(spanish(tally))
-                .containsExactly("Ya no puede haber quórum: hacen falta 3 y solo quedan 2 asientos que pueden votar.");
+                .containsExactly("Ya no puede haber quórum: se requieren 3 y solo quedan 2 miembros que pueden votar.");
     }
 
     @Test
@@ -144,8 +144,8 @@ class TallyPolicyTest {
 
         assertThat(policy.tally(majority(">=2/3"), six).outcome()).isEqualTo(Outcome.APPROVED);
         assertThat(policy.tally(majority("2/3"), six).outcome()).isEqualTo(Outcome.RETURNED);
-        assertThat(words(majority(">=2/3"))).contains("Deciden al menos 2/3 de los votos");
-        assertThat(words(majority("2/3"))).contains("Deciden más de 2/3 de los votos");
+        assertThat(words(majority(">=2/3"))).contains("Se decide con al menos 2/3 de los votos");
+        assertThat(words(majority("2/3"))).contains("Se decide con más de 2/3 de los votos");
     }
 
     private static CouncilRule majority(String share) {

@@ -75,7 +75,7 @@ class AgendaTest {
         assertThat(JsonPath.<Object>read(heard, "$.agenda[0].outcome")).isNull();
 
         String page = session.substring("/api".length());
-        assertThat(Answer.of(mvc, 200, get(page).with(as.visitor(secretary)))).contains("pasan a voto escrito");
+        assertThat(Answer.of(mvc, 200, get(page).with(as.visitor(secretary)))).contains("pasan a votación por escrito");
 
         client.ok(secretary, post(session + "/close"), "{}");
         assertThat(scene.last(council).open())
@@ -83,12 +83,12 @@ class AgendaTest {
                 .isTrue();
         assertThat(minutes(session, secretary))
                 .contains(
-                        "Se escuchó sin votar, con 1 asiento presente.",
-                        "(Para escuchar): Se escuchó.",
-                        "(De quienes asisten): ",
+                        "El Consejo se dio por informado, con 1 miembro presente.",
+                        "(Informativo): Informado.",
+                        "(De los asistentes): ",
                         "presenta Ana Gómez",
-                        "asiste invitado: Marta Ruiz")
-                .doesNotContain("hacían falta 0");
+                        "asiste por invitación: Marta Ruiz")
+                .doesNotContain("se requerían 0");
         assertThat(client.trailOf(council.body())).contains("council.point-taken-up", "council.point-heard");
     }
 
@@ -110,7 +110,7 @@ class AgendaTest {
         assertThat(Answer.of(mvc, 200, get(page).with(as.visitor(secretary))))
                 .as("only what is brought up is left")
                 .contains("Cerrar la sesión")
-                .doesNotContain("pasan a voto escrito", "esperan a la próxima sesión");
+                .doesNotContain("pasan a votación por escrito", "pasan a la próxima sesión");
     }
 
     private String notice(String act, UUID person) {
@@ -168,7 +168,7 @@ class AgendaTest {
                     .getResponse();
             assertThat(shown.getContentAsString(StandardCharsets.UTF_8))
                     .contains(
-                            "Con qué orden del día",
+                            "Plantilla del orden del día",
                             page + "/" + id,
                             agendas.substring("/api".length()) + "/" + id + "/remove");
             assertThat(shown.getContentAsString(StandardCharsets.UTF_8).contains(REPORT))

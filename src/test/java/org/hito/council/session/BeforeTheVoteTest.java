@@ -105,11 +105,11 @@ class BeforeTheVoteTest {
                 .containsEntry(Vote.RETURN, 1);
         assertThat(page("/rounds/" + scene.last(council).id(), secretary))
                 .as("whoever did not cast it")
-                .containsOnlyOnce("por teléfono, lo anotó ");
+                .containsOnlyOnce("por teléfono, lo registró ");
         String minutes = client.refused(
                 201, secretary, post("/api/minutes/votes/" + scene.last(council).id()), "{}");
         assertThat(client.ok(secretary, get("/api/minutes/" + JsonPath.read(minutes, "$.id")), null))
-                .contains("(por teléfono)", "A favor, por teléfono; lo anotó ");
+                .contains("(por teléfono)", "A favor, por teléfono; lo registró ");
     }
 
     @Test

@@ -75,7 +75,7 @@ class NoticePeriodTest {
         Before few = scene.council(3, new CouncilRule("simple", new HeadCount(4), Share.HALF, false, 5), List.of());
         assertThat(told(few.chair(), "/api/sessions/warnings?body=" + few.body()))
                 .containsExactly(
-                        "La regla pide 4 asientos para el quórum y hay 3 ocupados: la sesión no podría decidir nada.");
+                        "La regla exige 4 puestos para el quórum y hay 3 ocupados: la sesión no podría decidir nada.");
     }
 
     private List<String> told(UUID person, String path) {

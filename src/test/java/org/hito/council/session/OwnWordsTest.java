@@ -21,10 +21,10 @@ class OwnWordsTest {
 
         assertThat(words.notice().contains("correo")).isEqualTo(leaves);
         assertThat(words.notice(words.notice(), Locale.ENGLISH))
-                .startsWith(leaves ? "By e-mail" : "By a notice in Hito");
+                .startsWith(leaves ? "By email" : "By notification in Hito");
         // a session keeps what it was convened by, also when mail begins to leave or ends
         assertThat(words(!leaves).notice(words.notice(), Locale.ENGLISH))
-                .startsWith(leaves ? "By e-mail" : "By a notice in Hito");
+                .startsWith(leaves ? "By email" : "By notification in Hito");
     }
 
     private static OwnWords words(boolean leaves) {

@@ -166,7 +166,7 @@ class SessionLifeTest {
         assertThat(JsonPath.<Integer>read(left, "$.agenda[2].present")).isEqualTo(3);
         assertThat(JsonPath.<List<String>>read(left, "$.agenda[2].possible"))
                 .containsExactly(
-                        "Sin quórum: estaban 3 de los 7 asientos que podían votar y hacían falta 4. El asunto sigue en manos del consejo.");
+                        "Sin quórum: asistieron 3 de los 7 miembros habilitados y se requerían 4. El asunto sigue a consideración del consejo.");
         assertThat(scene.last(council).end().status()).isEqualTo(RoundStatus.HELD);
         assertThat(scene.tokens(council)).containsExactlyInAnyOrder("Gateway_RoundHeld");
     }

@@ -70,7 +70,7 @@ class SessionOutcomeTest {
         assertThat(left.tally().cast()).as("ballots stay on record").isEqualTo(4);
         assertThat(JsonPath.<List<String>>read(client.ok(secretary, get(session), null), "$.agenda[0].possible"))
                 .containsExactly(
-                        "Sin quórum: estaban 2 de los 7 asientos que podían votar y hacían falta 4. El asunto sigue en manos del consejo.");
+                        "Sin quórum: asistieron 2 de los 7 miembros habilitados y se requerían 4. El asunto sigue a consideración del consejo.");
     }
 
     @Test
@@ -117,8 +117,8 @@ class SessionOutcomeTest {
                                 "$.items[*].id")
                         .get(0);
         assertThat(client.ok(secretary, get(minutes), null))
-                .contains("Hubo quórum: 3 asientos presentes; hacían falta 3.")
-                .contains("Podían votar 5 asientos; votaron 3, 3 a favor.");
+                .contains("Hubo quórum: 3 miembros presentes; se requerían 3.")
+                .contains("Podían votar 5 miembros; votaron 3, 3 a favor.");
     }
 
     @Test
@@ -188,7 +188,7 @@ class SessionOutcomeTest {
         String moved = client.ok(secretary, post(session + "/move"), to(day.plusDays(7)));
         assertThat(JsonPath.<String>read(moved, "$.planned")).startsWith(day.plusDays(7) + "T09:00");
         assertThat(JsonPath.<List<String>>read(moved, "$.agenda[*].title")).containsExactly("M1 Actores movilizados");
-        assertThat(JsonPath.<String>read(moved, "$.notice")).endsWith("y se trasladó.");
+        assertThat(JsonPath.<String>read(moved, "$.notice")).endsWith("y se reprogramó.");
         assertThat(client.text(secretary, get(session + "/calendar"))).contains("SEQUENCE:1");
         assertThat(scene.last(council).end().grounds())
                 .contains(String.valueOf(day.plusDays(7).getDayOfMonth()));

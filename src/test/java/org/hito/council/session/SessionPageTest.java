@@ -52,7 +52,7 @@ class SessionPageTest {
         String form = "/bodies/" + council.body() + "/sessions/new";
 
         String warned = answer(200, council.chair(), filled(post(form), data)).getContentAsString();
-        assertThat(warned).contains(WARNING, "name=\"_warned\"", "Seguir de todos modos");
+        assertThat(warned).contains(WARNING, "name=\"_warned\"", "Continuar de todos modos");
         assertThat(answer(200, council.chair(), filled(post(form), data).param("_warned", WARNING))
                         .getContentAsString())
                 .as("the button that was pressed before answers nothing")
@@ -69,7 +69,7 @@ class SessionPageTest {
                 council.chair(),
                 post(session + "/move").param("date", "2027-05-05").param("time", "14:30"));
         assertThat(answer(200, council.chair(), get(session)).getContentAsString())
-                .contains("value=\"2027-05-05\"", "value=\"14:30\"", "y se trasladó.");
+                .contains("value=\"2027-05-05\"", "value=\"14:30\"", "y se reprogramó.");
     }
 
     @Test
@@ -83,7 +83,7 @@ class SessionPageTest {
 
         data.put("date", "2027-04-01").put("time", "temprano").put("place", "");
         assertThat(answer(422, secretary, filled(post(form), data)).getContentAsString())
-                .contains("Escriba una fecha a partir del", "Escríbalo con esta forma: 09:00", "value=\"temprano\"")
+                .contains("Escriba una fecha a partir del", "Use este formato: 09:00", "value=\"temprano\"")
                 .doesNotContain("como máximo");
         data.put("date", day).put("time", "9:15 pm").put("place", "Sala 3");
         String session = answer(302, secretary, filled(post(form), data)).getRedirectedUrl();

@@ -114,8 +114,8 @@ class DirectionTest {
         assertThat(page(stage.director(), "")).contains(led);
         assertThat(seen(stage.director(), "/initiatives")).contains(led);
         assertThat(seen(stage.director(), "/")).contains(led);
-        assertThat(refused(hold(stage.director()), 403)).contains("Esto lo hace " + named(other));
-        assertThat(refused(hold(creation.member(stage, "PROFESSIONAL")), 403)).contains("el director de la iniciativa");
+        assertThat(refused(hold(stage.director()), 403)).contains("Esta acción corresponde a " + named(other));
+        assertThat(refused(hold(creation.member(stage, "PROFESSIONAL")), 403)).contains("la dirección de la iniciativa");
         assertThat(page(stage.director(), "/history")).contains(named(other) + ", por " + named(stage.director()));
         assertThat(page(stage.director(), "/direction"))
                 .contains("Reemplaza a la dirección hasta el", "Terminar el reemplazo");
@@ -200,7 +200,7 @@ class DirectionTest {
                 .contains("preside el consejo");
         assertThat(refused(name(stage.director(), "SUCCESSOR", adviser, null), 409))
                 .contains("asesora");
-        assertThat(refused(name(professional, "STAND_IN", other, until), 403)).contains("Pídaselo");
+        assertThat(refused(name(professional, "STAND_IN", other, until), 403)).contains("Solicítelo");
         assertThat(name(other, "STAND_IN", other, until).getStatus()).isEqualTo(404);
         assertThat(JsonPath.<List<String>>read(
                         get(professional, "/direction").getContentAsString(StandardCharsets.UTF_8), "$.may"))

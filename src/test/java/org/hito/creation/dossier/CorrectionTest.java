@@ -107,7 +107,7 @@ class CorrectionTest {
                         "corrigió «Formular la hipótesis»",
                         ">Enunciado de la hipótesis</",
                         RIGHT,
-                        ">Razones</",
+                        ">Justificación</",
                         "Se leyó mal")
                 .doesNotContain("data.hypothesis", "UserTask_");
         assertThat(visit(200, get(initiative() + "/history/" + entry + "?lang=en")))

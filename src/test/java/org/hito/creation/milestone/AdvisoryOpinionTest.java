@@ -139,7 +139,7 @@ class AdvisoryOpinionTest {
         OpinionRequest request = planned(stage);
 
         for (UUID adviser : advisers) {
-            assertThat(page(adviser, "/tasks/" + taskOf(stage, adviser))).contains("Lo que se consulta", "•");
+            assertThat(page(adviser, "/tasks/" + taskOf(stage, adviser))).contains("Objeto de la consulta", "•");
             assertThat(page(adviser, "/opinions/" + request.id())).contains("Dar mi concepto");
             send(200, adviser, post("/api/tasks/" + taskOf(stage, adviser) + "/complete"), ANSWER);
         }

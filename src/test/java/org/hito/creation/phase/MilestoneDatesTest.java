@@ -157,7 +157,7 @@ class MilestoneDatesTest {
     @Test
     void a_milestone_approved_after_the_first_plan_says_for_which_date_it_was_in_time() {
         Stage stage = planned();
-        assertThat(approved(stage, M1.minusDays(1))).contains("a tiempo para la fecha cambiada, no para la primera");
+        assertThat(approved(stage, M1.minusDays(1))).contains("a tiempo según la fecha reprogramada, no la inicial");
         assertThat(approved(stage, M1.plusDays(20))).contains("después de lo previsto");
     }
 

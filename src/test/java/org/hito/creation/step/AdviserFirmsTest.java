@@ -202,7 +202,7 @@ class AdviserFirmsTest {
         String answer = send(
                 400, admin, post("/api/bodies"), "{\"kind\":\"ADVISORY_COUNCIL\",\"name\":\"%s\"}".formatted(name));
         assertThat(JsonPath.<String>read(answer, "$.detail"))
-                .startsWith("Un Consejo Asesor es siempre de una iniciativa");
+                .startsWith("Un Consejo Asesor siempre pertenece a una iniciativa");
         perform(
                 302,
                 post("/bodies")
@@ -223,13 +223,13 @@ class AdviserFirmsTest {
                 .update();
 
         String page = perform(200, get("/bodies/" + body).with(as.visitor(admin)));
-        assertThat(page).contains("no es de ninguna iniciativa").doesNotContain("seat-institution\"");
+        assertThat(page).contains("no pertenece a ninguna iniciativa").doesNotContain("seat-institution\"");
         String answer = send(
                 409,
                 admin,
                 post("/api/bodies/" + body + "/seats"),
                 "{\"institution\":\"Hilos\",\"position\":\"MEMBER\",\"sector\":\"PRIVATE\"}");
-        assertThat(JsonPath.<String>read(answer, "$.detail")).contains("no aconseja a ninguna iniciativa");
+        assertThat(JsonPath.<String>read(answer, "$.detail")).contains("no pertenece a ninguna iniciativa");
     }
 
     @Test
@@ -278,7 +278,7 @@ class AdviserFirmsTest {
 
         assertThat(twice(admin, body)).containsExactlyInAnyOrder(one, other);
         assertThat(perform(200, get("/bodies/" + body).with(as.visitor(admin))))
-                .contains("Su empresa tiene otro asiento");
+                .contains("Su empresa tiene otro puesto");
         assertThat(JsonPath.<String>read(hold(409, admin, body, other), "$.detail"))
                 .contains("una empresa que ya tiene asesor");
         hold(200, admin, body, one);

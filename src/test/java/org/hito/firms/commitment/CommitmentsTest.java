@@ -133,11 +133,11 @@ class CommitmentsTest {
                 .contains("<del>Cerró</del>", "href=\"" + before + "\"", "#commitment-" + id);
         assertThat(Answer.of(mvc, 200, get(before).with(as.visitor(auditor))))
                 .contains("no cumplió su compromiso")
-                .doesNotContain("corrigió", "Ver lo que se dijo antes");
+                .doesNotContain("corrigió", "Ver la versión anterior");
         assertThat(Answer.of(mvc, 200, get(initiative + "/commitments").with(as.visitor(auditor))))
                 .as("both entries tell what the table has")
                 .contains("Se cumplió")
-                .doesNotContain("La historia dice");
+                .doesNotContain("En el historial figura");
     }
 
     /** One organisation for each kind, until in a month. */

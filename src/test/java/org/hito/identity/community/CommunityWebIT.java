@@ -111,7 +111,7 @@ class CommunityWebIT {
                 .andExpect(content()
                         .string(allOf(
                                 containsString("15/08 Fiestas\n31/02 nunca"),
-                                containsString("«31/02 nunca» no es un día"))));
+                                containsString("«31/02 nunca» no es una fecha válida"))));
         assertThat(calendar.zone().getId()).isEqualTo("America/Bogota");
     }
 
@@ -146,7 +146,7 @@ class CommunityWebIT {
                 .andExpect(status().isUnprocessableContent())
                 .andExpect(content()
                         .string(allOf(
-                                containsString("no son días: 31/02 Nada · lunes santo."),
+                                containsString("no son fechas válidas: 31/02 Nada · lunes santo."),
                                 containsString("Escriba un número entero"),
                                 containsString("value=\"mucho\""),
                                 containsString("class=\"logo-shown\""))));
@@ -236,11 +236,11 @@ class CommunityWebIT {
         mvc.perform(get("/").with(as.visitor(admin)))
                 .andExpect(content()
                         .string(allOf(
-                                containsString("Hasta la primera sesión"),
-                                containsString("Diga cómo se llama la comunidad"),
+                                containsString("Puesta en marcha"),
+                                containsString("Indique el nombre y el territorio de la comunidad"),
                                 containsString("Hacerlo ahora"))));
         mvc.perform(get("/").with(as.visitor(director)))
-                .andExpect(content().string(not(containsString("Hasta la primera sesión"))));
+                .andExpect(content().string(not(containsString("Puesta en marcha"))));
         mvc.perform(get("/api/community/first-steps").with(as.person(director))).andExpect(status().isForbidden());
     }
 

@@ -54,7 +54,7 @@ class InvitationListTest {
                 .andExpect(jsonPath("$.left[0].line").value(8))
                 .andExpect(jsonPath("$.wrong[*].line").value(org.hamcrest.Matchers.contains(4, 5, 6)))
                 .andExpect(jsonPath("$.wrong[1].errors[0].message").value(containsString("está en la línea 3")))
-                .andExpect(jsonPath("$.wrong[2].errors[0].message").value(containsString("«Tesorero» no es un papel")))
+                .andExpect(jsonPath("$.wrong[2].errors[0].message").value(containsString("«Tesorero» no es un rol")))
                 .andReturn()
                 .getResponse()
                 .getContentAsString(StandardCharsets.UTF_8);
@@ -63,7 +63,7 @@ class InvitationListTest {
                 .andExpect(content()
                         .string(allOf(
                                 containsString("Crear 2 enlaces"),
-                                containsString("La línea 8, «Total: 5», es una suma"))));
+                                containsString("La línea 8, «Total: 5», es un total"))));
 
         String links = mvc.perform(
                         post("/invitations/lists/" + id + "/send").with(csrf()).with(as.visitor("admin")))
@@ -88,7 +88,7 @@ class InvitationListTest {
                 .getContentAsString(StandardCharsets.UTF_8);
         String id = JsonPath.read(read, "$.id");
         mvc.perform(get("/invitations/lists/" + id).with(as.visitor("admin")))
-                .andExpect(content().string(containsString("No se ve en qué columna están los nombres")));
+                .andExpect(content().string(containsString("No se identificó la columna de los nombres")));
 
         mvc.perform(post("/invitations/lists/" + id + "/columns")
                         .with(csrf())

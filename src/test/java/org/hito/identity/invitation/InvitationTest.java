@@ -110,7 +110,7 @@ class InvitationTest {
         mvc.perform(get("http://127.0.0.1/me/passkeys").with(as.visitor("admin")))
                 .andExpect(content()
                         .string(allOf(
-                                containsString("solo por https y con un nombre"),
+                                containsString("Use https con un nombre de dominio"),
                                 not(containsString("data-passkey=\"create\"")))));
     }
 

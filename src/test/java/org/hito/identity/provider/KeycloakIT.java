@@ -80,7 +80,7 @@ class KeycloakIT {
     void aGroupGivesARoleAndTakesIt() throws Exception {
         TwoServersBrowser browser = new TwoServersBrowser(port);
 
-        browser.open("/initiatives").follow("Entrar con Keycloak").send(AT_KEYCLOAK, LAURA);
+        browser.open("/initiatives").follow("Ingresar con Keycloak").send(AT_KEYCLOAK, LAURA);
 
         assertThat(browser.path()).isEqualTo("/initiatives");
         assertThat(browser.open("/me").text()).contains("Laura Restrepo", "Dirección");
@@ -115,7 +115,7 @@ class KeycloakIT {
         jdbc.update("UPDATE person SET email = 'pedro@camara.example' WHERE id = ?", here.id());
         TwoServersBrowser browser = new TwoServersBrowser(port);
 
-        browser.open("/sign-in").follow("Entrar con Keycloak").send(AT_KEYCLOAK, PEDRO);
+        browser.open("/sign-in").follow("Ingresar con Keycloak").send(AT_KEYCLOAK, PEDRO);
 
         assertThat(browser.status()).isEqualTo(403);
         assertThat(browser.text()).contains("pedro@camara.example", "Person keycloak-admin");
@@ -135,15 +135,15 @@ class KeycloakIT {
         assertThat(browser.text()).contains("Su cuenta quedó conectada", "pedro@camara.example");
         assertThat(administrator.open("/newcomers").text()).doesNotContain("Pedro Zapata");
 
-        browser.send("/sign-out", Map.of()).follow("Entrar con Keycloak");
+        browser.send("/sign-out", Map.of()).follow("Ingresar con Keycloak");
 
         assertThat(browser.open("/me").text()).contains("Person pedro-z", "Profesional");
 
         browser.send("/sign-out", Map.of());
         assertThat(browser.text()).contains("su sesión de Keycloak sigue abierta");
-        browser.follow("Salir también de Keycloak").send("/logout-confirm", Map.of("confirmLogout", "Logout"));
+        browser.follow("Cerrar también la sesión de Keycloak").send("/logout-confirm", Map.of("confirmLogout", "Logout"));
         assertThat(browser.path()).isEqualTo("/sign-in");
-        assertThat(browser.follow("Entrar con Keycloak").path()).startsWith("/realms/camara");
+        assertThat(browser.follow("Ingresar con Keycloak").path()).startsWith("/realms/camara");
     }
 
     @Test
@@ -169,10 +169,10 @@ class KeycloakIT {
     void whatWasSaidToSomebodyElseLetsNobodyIn() throws Exception {
         TwoServersBrowser browser = new TwoServersBrowser(port);
 
-        browser.open("/sign-in").follow("Entrar con Other").send(AT_KEYCLOAK, LAURA);
+        browser.open("/sign-in").follow("Ingresar con Other").send(AT_KEYCLOAK, LAURA);
 
         assertThat(browser.status()).isEqualTo(403);
-        assertThat(browser.text()).contains("no es de fiar");
+        assertThat(browser.text()).contains("No se pudo validar la respuesta");
         assertThat(browser.open("/me").path()).isEqualTo("/sign-in");
     }
 

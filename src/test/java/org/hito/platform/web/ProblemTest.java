@@ -68,7 +68,7 @@ class ProblemTest {
         mvc.perform(get("/people").with(as.visitor("director")))
                 .andExpect(status().isForbidden())
                 .andExpect(content().contentTypeCompatibleWith(MediaType.TEXT_HTML))
-                .andExpect(content().string(containsString("Solo quien administra")));
+                .andExpect(content().string(containsString("Solo la administración")));
         mvc.perform(get("/people").with(as.visitor("director")).accept(MediaType.APPLICATION_JSON))
                 .andExpect(content().contentType(MediaType.APPLICATION_PROBLEM_JSON));
     }

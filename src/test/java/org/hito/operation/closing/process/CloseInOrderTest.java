@@ -86,7 +86,7 @@ class CloseInOrderTest {
         int actors = participants(stage);
         String path = "/initiatives/" + stage.initiative();
         for (String page : List.of(path, path + "/years")) {
-            assertThat(page(page, stage)).contains("el consejo resolvió cerrarla");
+            assertThat(page(page, stage)).contains("en proceso de cierre por decisión del consejo");
         }
         does(
                 stage,
@@ -99,11 +99,11 @@ class CloseInOrderTest {
                                 true)));
 
         assertThat(page(path + "/commitments", stage))
-                .contains("Lo sigue " + LIBRARY)
+                .contains("Continúa a cargo de " + LIBRARY)
                 .doesNotContain("Por confirmar", "En plazo");
         assertThat(page(path + "/funding", stage))
-                .contains("Saldo sin ejecutar", "Se devolvió al aportante; responde " + LIBRARY, "Lo sigue " + LIBRARY);
-        assertThat(page(path, stage)).contains("La dirigió").doesNotContain("Falta verificar", "resolvió cerrarla");
+                .contains("Saldo sin ejecutar", "Devuelto al aportante; responsable: " + LIBRARY, "Continúa a cargo de " + LIBRARY);
+        assertThat(page(path, stage)).contains("La dirigió").doesNotContain("Falta verificar", "en proceso de cierre");
         assertThat(page(path + "/agreement", stage)).contains("No se redactó un acuerdo");
         assertThat(participants(stage)).isEqualTo(actors);
     }
