@@ -9,7 +9,11 @@ document.addEventListener("submit", async (event) => {
   event.stopImmediatePropagation();
   if (await agreed(question)) {
     sure.add(event.target);
+    // The dialog has asked, so the server does not show its confirmation page.
+    const answer = Object.assign(document.createElement("input"), { type: "hidden", name: "_confirmed", value: "true" });
+    event.target.append(answer);
     event.target.requestSubmit(event.submitter);
+    answer.remove();
   }
 }, true);
 

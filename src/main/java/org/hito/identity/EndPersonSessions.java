@@ -3,6 +3,7 @@ package org.hito.identity;
 import org.hito.audit.Trail;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
@@ -17,6 +18,7 @@ import org.springframework.http.HttpStatus;
         operation = "people_endSessions",
         status = HttpStatus.NO_CONTENT,
         notice = "identity.person.sessions-ended")
+@Irreversible("confirm.end-sessions")
 public class EndPersonSessions implements ButtonCommand<PersonId, None> {
 
     private final PersonRepository accounts;

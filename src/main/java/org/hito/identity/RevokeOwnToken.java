@@ -3,6 +3,7 @@ package org.hito.identity;
 import java.util.UUID;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -20,6 +21,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         notice = "identity.token.revoked")
 @OpenToFirms
+@Irreversible("confirm.revoke-token")
 public class RevokeOwnToken implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
 
     private final Tokens tokens;

@@ -3,6 +3,7 @@ package org.hito.identity;
 import java.util.UUID;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -18,6 +19,7 @@ import org.springframework.http.HttpStatus;
         operation = "people_revoke",
         status = HttpStatus.NO_CONTENT,
         notice = "identity.token.revoked")
+@Irreversible("confirm.revoke-token")
 public class RevokePersonToken
         implements ButtonCommand<RevokePersonToken.Token, None>, SubjectLoader<RevokePersonToken.Token> {
 

@@ -71,6 +71,7 @@ class GroupInBrowserIT {
             director.press("details.act summary");
             director.page.fill("textarea[name=grounds]", "El tema pasó al gremio.");
             director.press("form[action$='/close'] button").mustBeSound();
+            director.press("#confirmation button").mustBeSound();
             assertThat(director.text()).contains("Cerrado el");
             assertThat(director.page.locator("a[href$='/change']").count()).isZero();
         }

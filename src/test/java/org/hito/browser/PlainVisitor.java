@@ -98,12 +98,13 @@ final class PlainVisitor {
                 .orElseThrow(() -> new AssertionError("No such form on " + at));
     }
 
-    /** Goes where the answer leads, as after pressing the button that has this value, if it has one. */
+    /** Goes where the answer leads, as after pressing the button that has this value, if it has one. Confirms if asked. */
     PlainVisitor send(PlainForm form, String action) {
         assertThat(take(form.filled(request(at.resolve(form.target())), action)))
                 .as(form.target())
                 .isIn(200, 422);
-        return this;
+        return all(page, "form").filter(it -> "confirmation".equals(it.getAttributeValue("id"))).findFirst()
+                .map(it -> send(new PlainForm(it), "")).orElse(this);
     }
 
     /** What is said to be wrong, empty if nothing is. */

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.MessageSource;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.web.bind.annotation.RequestMethod;
@@ -86,6 +87,24 @@ class CommandRoutesTest {
         });
 
         assertThat(equivalents).isNotEmpty().isSubsetOf(routes.keySet());
+    }
+
+    @Test
+    void destructiveCommandsAskFirstUnlessTheyAreEasilyUndone() {
+        assertThat(commands.all())
+                .filteredOn(it -> !it.type().isAnnotationPresent(Irreversible.class))
+                .extracting(it -> it.type().getSimpleName())
+                .filteredOn(it -> it.matches("(CallOff|Cancel|Close|Discard|Drop|End|Erase|Merge|Remove|Reset|Retire|Revoke|Waive|Withdraw|WriteOff)[A-Z].*"))
+                .containsExactlyInAnyOrder("RemoveCommunity", "RemoveGuest", "RemovePaper", "WithdrawProposal");
+    }
+
+    @Test
+    void everyConfirmationNamesItsActionAndItsEffect(@Autowired ApplicationContext context) {
+        assertThat(context.getBeanNamesForAnnotation(Irreversible.class)).isNotEmpty().allSatisfy(bean -> {
+            String key = context.findAnnotationOnBean(bean, Irreversible.class).value();
+            assertThat(messages.getMessage(key, null, null, Locale.ENGLISH)).isNotBlank();
+            assertThat(messages.getMessage(key + ".effect", null, null, Locale.ENGLISH)).isNotBlank();
+        });
     }
 
     @Test

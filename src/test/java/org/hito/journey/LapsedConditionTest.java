@@ -135,6 +135,27 @@ class LapsedConditionTest extends ProjectJourney {
     }
 
     @Test
+    void cancellingAndReopeningDoesNotShedIt() {
+        String id = approvedWithACondition();
+        next(id, "report-progress");
+        next(id, "decide-gate", Map.of("decision", of("KILL")));
+        reopen("director", id).must(200);
+        assertThat(condition().path("status").asString()).isEqualTo("OPEN");
+        assertRecordsMatchAuditLog();
+
+        lapse();
+        next(id, "decide-unmet", Map.of("decision", of("KILL")));
+        reopen("director", id).must(200);
+        assertThat(project(id).path("frozenBy").asString()).isEqualTo("STOPPED");
+        assertRecordsMatchAuditLog();
+
+        meet("director", "meet-condition", Map.of());
+        verified();
+        next(id, "decide-gate");
+        assertRecordsMatchAuditLog();
+    }
+
+    @Test
     void nobodyIsAskedToMeetItOnceTheCouncilHasApprovedAgain() {
         String id = approvedWithACondition();
         lapse();

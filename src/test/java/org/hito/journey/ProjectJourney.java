@@ -8,6 +8,10 @@ import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.RecordCheck;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -27,6 +31,9 @@ abstract class ProjectJourney extends InitiativeJourney {
 
     @Autowired
     MockMvc pages;
+
+    @Autowired
+    RecordCheck recordCheck;
 
     /** Posts a page's form as the director, with names and values in turn. */
     String submitPage(int status, String path, String... fields) {
@@ -95,11 +102,25 @@ abstract class ProjectJourney extends InitiativeJourney {
         return JsonMapper.shared().valueToTree(value);
     }
 
+    ApiClient.Answer reopen(String person, String project) {
+        return client.post(person, "/api/projects/" + project + "/reopen", Map.of("grounds", "Se canceló por error"));
+    }
+
+    void assertRecordsMatchAuditLog() {
+        assertThat(recordCheck.in(Set.of(AuditStream.initiative(UUID.fromString(initiative))), Set.of("project", "gate", "budget", "assessment", "condition"))).isEmpty();
+    }
+
     /** Events of its own history. */
     List<String> events(String project) {
         return client.get("director", "/api/projects/" + project + "/history?limit=200")
                 .must(200)
                 .body()
                 .findValuesAsString("event");
+    }
+
+    String defineIndicator(String name, String unit) {
+        JsonNode form = client.get("director", "/api/forms/define-indicator?initiative=" + initiative).must(200).body();
+        var data = new SchemaFiller(() -> "", Map.of("name", of(name), "unit", of(unit), "known", of("NO"))).fill(form);
+        return client.post("director", "/api/initiatives/" + initiative + "/indicators", Map.of("data", data)).must(201).body().path("id").asString();
     }
 }

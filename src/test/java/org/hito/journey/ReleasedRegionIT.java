@@ -23,6 +23,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
+import tools.jackson.databind.JsonNode;
 
 /** A chamber that copied all models and forms of 18e81ffd into its regional folder upgrades, and works with those copies. */
 @HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "hito.models-dir=" + ReleasedRegionIT.REGION)
@@ -107,6 +108,27 @@ class ReleasedRegionIT {
         assertThat(client.get("director", path).must(200).body().path("decisions"))
                 .extracting(decision -> decision.path("gate").asString())
                 .containsExactlyInAnyOrder("G0", "G1", "G2", "G3", "G4");
+    }
+
+    @Test
+    void aCancelledProjectIsReopenedAtItsGate() {
+        String initiative = people.initiative("Textil");
+        String project = player.propose("director", initiative, Map.of());
+        player.complete("director", initiative, task(initiative, project), Map.of());
+        player.complete("director", initiative, task(initiative, project), Map.of());
+        JsonNode gate = task(initiative, project);
+        assertThat(client.page(as.session("director"), "/tasks/" + gate.path("id").asString()))
+                .contains("Cancelar el proyecto").doesNotContain("Terminar el proyecto");
+        player.complete("director", initiative, gate, Map.of("decision", ProjectJourney.of("KILL")));
+
+        client.post("director", "/api/projects/" + project + "/reopen", Map.of("grounds", "Fue un error")).must(200);
+
+        assertThat(task(initiative, project).path("definition").asString()).isEqualTo("decide-gate");
+        people.theTrailIsWhole();
+    }
+
+    private JsonNode task(String initiative, String project) {
+        return player.tasks("director", initiative).stream().filter(it -> it.at("/project/id").asString("").equals(project)).findFirst().orElseThrow();
     }
 
     private String status(String path) {

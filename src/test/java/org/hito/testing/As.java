@@ -2,6 +2,7 @@ package org.hito.testing;
 
 import jakarta.servlet.http.Cookie;
 import java.util.UUID;
+import org.hito.command.Confirmation;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.TestPeople;
@@ -88,6 +89,10 @@ public class As {
         Cookie cookie = new Cookie("SESSION", session);
         return request -> {
             request.setCookies(cookie);
+            // Visitors confirm irreversible actions, unless the test gives another answer.
+            if (request.getMethod().equals("POST") && request.getParameter(Confirmation.PARAMETER) == null) {
+                request.addParameter(Confirmation.PARAMETER, "true");
+            }
             return SecurityMockMvcRequestPostProcessors.csrf().postProcessRequest(request);
         };
     }

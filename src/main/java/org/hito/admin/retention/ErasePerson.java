@@ -4,6 +4,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -27,6 +28,7 @@ import org.springframework.http.HttpStatus;
         operation = "keeping_erase",
         status = HttpStatus.NO_CONTENT,
         notice = "keeping.erased")
+@Irreversible("confirm.erase")
 public class ErasePerson implements InputCommand<PersonView, ErasePerson.Reason, None>, SubjectLoader<PersonView> {
 
     /** @param ground the person's request, unless another one is named */

@@ -5,6 +5,7 @@ import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -23,6 +24,7 @@ import org.springframework.http.HttpStatus;
         operation = "keeping_lift",
         status = HttpStatus.NO_CONTENT,
         notice = "keeping.hold.lifted")
+@Irreversible("confirm.lift-hold")
 public class LiftRetentionHold implements InputCommand<UUID, LiftRetentionHold.Lifting, None>, SubjectLoader<UUID> {
 
     public record Lifting(@Nullable String grounds) {}

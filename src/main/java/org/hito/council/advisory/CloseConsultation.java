@@ -7,6 +7,7 @@ import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.SentGrounds;
 import org.hito.command.SubjectLoader;
@@ -33,6 +34,7 @@ import org.springframework.transaction.annotation.Transactional;
         optionalBody = true,
         may = "close",
         notice = "council.opinion.close.done")
+@Irreversible("confirm.close-consultation")
 public class CloseConsultation
         implements InputCommand<OpinionContext, SentGrounds, None>, SubjectLoader<OpinionContext> {
 

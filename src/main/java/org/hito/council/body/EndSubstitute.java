@@ -3,6 +3,7 @@ package org.hito.council.body;
 import java.time.LocalDate;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 
@@ -15,6 +16,7 @@ import org.hito.platform.StateMoved;
         operation = "body_endSubstitute",
         notice = "council.substitute.ended",
         errors = CommandRoute.Errors.ALL)
+@Irreversible("confirm.end-substitute")
 public class EndSubstitute implements ButtonCommand<SeatContext, Body> {
 
     private final Administration administration;

@@ -3,6 +3,7 @@ package org.hito.council.body;
 import java.time.LocalDate;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 
@@ -15,6 +16,7 @@ import org.hito.platform.StateMoved;
         operation = "body_vacate",
         notice = "council.seat.vacated",
         errors = CommandRoute.Errors.ALL)
+@Irreversible("confirm.vacate-seat")
 public class VacateSeat implements ButtonCommand<SeatContext, Body> {
 
     private final BodyTable table;

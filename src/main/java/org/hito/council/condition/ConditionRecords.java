@@ -39,6 +39,8 @@ class ConditionRecords implements RecordDeclaration, LoggedReads {
     private static final Map<String, ConditionStatus> MOVED = Map.of(
             SET,
             ConditionStatus.OPEN,
+            "council.condition-reinstated",
+            ConditionStatus.OPEN,
             "council.condition-sent-back",
             ConditionStatus.OPEN,
             "council.condition-shown",
@@ -128,6 +130,7 @@ class ConditionRecords implements RecordDeclaration, LoggedReads {
                         "council.condition-met",
                         "council.condition-moved",
                         "council.condition-overtaken",
+                        "council.condition-reinstated",
                         "council.condition-reminded",
                         "council.condition-sent-back",
                         "council.condition-set",

@@ -83,6 +83,22 @@ class ConditionTable {
                 .list();
     }
 
+    List<FollowedCondition> lockDropped(Collection<UUID> items, Instant since) {
+        return jdbc.sql(CONDITIONS + " WHERE c.item = ANY (:items) AND c.status = 'DROPPED' AND c.settled_at >= :since"
+                        + " ORDER BY c.id FOR UPDATE OF c")
+                .param("items", items.toArray(UUID[]::new))
+                .param("since", Timestamp.from(since))
+                .query(ROW)
+                .list();
+    }
+
+    void reinstate(UUID id) {
+        jdbc.sql("UPDATE council_condition SET status = CASE WHEN lapsed_at IS NULL THEN 'OPEN' ELSE 'LAPSED' END,"
+                        + " settled_at = lapsed_at WHERE id = ?")
+                .param(id)
+                .update();
+    }
+
     void shown(UUID id, FollowedCondition.Evidence evidence) {
         jdbc.sql(
                         """

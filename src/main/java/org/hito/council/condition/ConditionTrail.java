@@ -2,6 +2,7 @@ package org.hito.council.condition;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
@@ -86,6 +87,10 @@ class ConditionTrail {
 
     void overtaken(FollowedCondition condition, Instant at) {
         trail.record(settled(condition, "council.condition-overtaken", at));
+    }
+
+    void reinstated(FollowedCondition condition) {
+        trail.record(of(condition, "council.condition-reinstated").with(SETTLED, Objects.toString(condition.lapsed(), null)));
     }
 
     void dropped(FollowedCondition condition, Instant at) {

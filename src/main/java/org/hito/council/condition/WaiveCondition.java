@@ -5,6 +5,7 @@ import java.time.Instant;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.SentGrounds;
 import org.hito.platform.CurrentActor;
@@ -22,6 +23,7 @@ import org.springframework.core.annotation.Order;
         optionalBody = true,
         may = "waive",
         notice = "council.condition.waived")
+@Irreversible("confirm.waive-condition")
 public class WaiveCondition implements InputCommand<ConditionContext, SentGrounds, None> {
 
     private final ConditionTable table;

@@ -5,6 +5,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
@@ -31,6 +32,7 @@ import org.springframework.transaction.annotation.Transactional;
         may = "approve",
         notice = "council.minutes.approved",
         errors = CommandRoute.Errors.ALL)
+@Irreversible("confirm.approve-minutes")
 public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
 
     private final MinutesTable table;

@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.Redirect;
 import org.hito.command.SentGrounds;
@@ -29,6 +30,7 @@ import org.springframework.transaction.annotation.Transactional;
         optionalBody = true,
         may = "close",
         notice = "council.round.closed-notice")
+@Irreversible("confirm.close-vote")
 public class CloseRound implements InputCommand<RoundContext, SentGrounds, None> {
 
     /** How a round ended, as the gateway of the process reads it. */

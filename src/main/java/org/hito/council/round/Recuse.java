@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.Redirect;
 import org.hito.platform.Ids;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
         optionalBody = true,
         may = "recusal",
         notice = "council.round.recused")
+@Irreversible("confirm.recuse")
 public class Recuse implements InputCommand<RoundContext, SentRecusal, None> {
 
     private final RoundWriter writer;

@@ -5,6 +5,7 @@ import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.Redirect;
 import org.hito.command.SubjectLoader;
@@ -22,6 +23,7 @@ import org.hito.platform.StateMoved;
         page = "/rounds/{id}/recusals/{claim}/ruling",
         operation = "recusal_rule",
         notice = "council.claim.dismissed")
+@Irreversible("confirm.rule-on-recusal")
 public class RuleOnRecusal
         implements InputCommand<RuleOnRecusal.ClaimOnRound, SentRuling, None>,
                 SubjectLoader<RuleOnRecusal.ClaimOnRound> {

@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.council.body.Bodies;
 import org.hito.council.round.AgendaItems;
@@ -28,6 +29,7 @@ import org.springframework.core.annotation.Order;
         optionalBody = true,
         may = "cancel",
         notice = "council.session.cancelled")
+@Irreversible("confirm.cancel-session")
 public class CancelSession implements InputCommand<SessionContext, SentWords, None> {
 
     private final SessionWriter writer;

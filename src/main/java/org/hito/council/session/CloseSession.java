@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -33,6 +34,7 @@ import org.springframework.transaction.annotation.Transactional;
         optionalBody = true,
         may = "close",
         notice = "council.session.closed")
+@Irreversible("confirm.close-session")
 public class CloseSession implements InputCommand<SessionContext, SentWords, None>, SubjectLoader<SessionContext> {
 
     private final SessionAccess access;

@@ -3,6 +3,7 @@ package org.hito.council.session;
 import java.util.Objects;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -28,6 +29,7 @@ import org.springframework.core.annotation.Order;
         operation = "session_count",
         may = "count",
         notice = "council.session.counted")
+@Irreversible("confirm.close-vote")
 public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoader<PointContext> {
 
     private final SessionAccess access;

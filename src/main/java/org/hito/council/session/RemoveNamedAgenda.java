@@ -2,6 +2,7 @@ package org.hito.council.session;
 
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -19,6 +20,7 @@ import org.springframework.http.HttpStatus;
         operation = "agendasOfBody_remove",
         status = HttpStatus.NO_CONTENT,
         notice = "council.agendas.removed")
+@Irreversible("confirm.remove-agenda")
 public class RemoveNamedAgenda
         implements ButtonCommand<RemoveNamedAgenda.Selection, None>, SubjectLoader<RemoveNamedAgenda.Selection> {
 

@@ -3,6 +3,7 @@ package org.hito.creation.direction;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
 import org.hito.command.Redirect;
 import org.hito.command.SentGrounds;
 import org.hito.initiative.Initiatives;
@@ -20,6 +21,7 @@ import org.springframework.transaction.support.TransactionTemplate;
         operation = "direction_end",
         may = "end-stand-in",
         errors = CommandRoute.Errors.NONE)
+@Irreversible("confirm.end-stand-in")
 public class EndStandIn implements InputCommand<DirectedInitiative, SentGrounds, DirectedInitiative> {
 
     private final Naming naming;

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.command.Redirect;
 import org.hito.form.FieldError;
 import org.hito.form.FormInvalid;
@@ -38,6 +39,7 @@ import org.springframework.ui.Model;
         operation = "direction_name",
         may = "name")
 @CommandForm(title = "creation.direction.new", lead = "creation.direction.new.lead", branching = true)
+@Irreversible(value = "confirm.name-successor", field = "kind", option = "SUCCESSOR")
 public class NameDirector implements FormCommand<DirectedInitiative, DirectedInitiative> {
 
     private final Naming naming;

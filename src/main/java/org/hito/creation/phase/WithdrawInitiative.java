@@ -9,6 +9,7 @@ import org.hito.audit.TrailEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.SentAct;
 import org.hito.initiative.Initiative;
@@ -26,6 +27,7 @@ import org.hito.platform.StateMoved;
         page = "/initiatives/{id}/withdraw",
         operation = "initiative_withdraw",
         notice = "creation.withdrawn")
+@Irreversible("confirm.withdraw-initiative")
 public class WithdrawInitiative implements InputCommand<Initiative, SentAct, None> {
 
     private final LifecycleTurn turn;

@@ -2,6 +2,7 @@ package org.hito.dashboard.calendar;
 
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.identity.CalendarAddresses;
 import org.hito.platform.Permission;
@@ -17,6 +18,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         notice = "portfolio.calendar.withdrawn",
         back = "/calendar")
+@Irreversible("confirm.disable-link")
 public class WithdrawCalendarAddress implements ButtonCommand<None, None> {
 
     private final CalendarAddresses addresses;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.firms.encounter.Encounter;
 import org.hito.firms.encounter.EncounterChange.About;
 import org.hito.firms.encounter.EncounterChanges;
@@ -25,6 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
         operation = "encounterChange_correctContact",
         notice = "encounter.correct-contact.done")
 @CommandForm(title = "encounter.correct-contact", branching = true)
+@Irreversible(value = "confirm.remove-result", field = "action", option = "REMOVE")
 public class CorrectContact extends CorrectResult<AgreedContact, CorrectContactForm> {
     private final JsonMapper json;
 

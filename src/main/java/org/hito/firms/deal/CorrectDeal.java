@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.firms.encounter.Encounter;
 import org.hito.firms.encounter.EncounterChange.About;
 import org.hito.firms.encounter.EncounterChanges;
@@ -27,6 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "encounterChange_correctDeal",
         notice = "encounter.correct-deal.done")
 @CommandForm(title = "encounter.correct-deal", branching = true)
+@Irreversible(value = "confirm.remove-result", field = "action", option = "REMOVE")
 public class CorrectDeal extends CorrectResult<Deal, CorrectDealForm> {
     private static final Map<String, String> BY_FIRM = Map.of("buyer", "=true", "what", "=true");
 

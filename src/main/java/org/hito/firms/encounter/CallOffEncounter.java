@@ -3,6 +3,7 @@ package org.hito.firms.encounter;
 import java.util.Map;
 import java.util.Optional;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
@@ -22,6 +23,7 @@ import org.hito.workflow.task.FormInput;
         operation = "encounterChange_callOff",
         notice = "encounter.call-off.done")
 @CommandForm(title = "encounter.call-off")
+@Irreversible("confirm.cancel-event")
 public class CallOffEncounter implements FormCommand<Encounter, None> {
     private final ConcludeEncounter conclude;
     private final Processes processes;

@@ -7,6 +7,7 @@ import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -27,6 +28,7 @@ import org.springframework.http.HttpStatus;
         operation = "firmQuestion_withdraw",
         status = HttpStatus.NO_CONTENT,
         notice = "business.asked.withdrawn")
+@Irreversible("confirm.disable-link")
 public class WithdrawFirmQuestion
         implements ButtonCommand<WithdrawFirmQuestion.Reference, None>, SubjectLoader<WithdrawFirmQuestion.Reference> {
 

@@ -5,6 +5,7 @@ import java.time.Instant;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.SentGrounds;
 import org.hito.initiative.TeamAccess;
@@ -19,6 +20,7 @@ import org.hito.platform.StateMoved;
         operation = "service_retire",
         notice = "delivery.retired",
         errors = CommandRoute.Errors.NONE)
+@Irreversible("confirm.retire-service")
 public class RetireService implements InputCommand<ClusterService, SentGrounds, None> {
 
     private final ServiceTable table;

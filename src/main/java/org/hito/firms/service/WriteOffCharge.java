@@ -3,6 +3,7 @@ package org.hito.firms.service;
 import java.time.Clock;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CurrentActor;
@@ -25,6 +26,7 @@ import org.springframework.transaction.annotation.Transactional;
         may = "write-off",
         notice = "charge.written-off")
 @CommandForm(title = "charge.write-off")
+@Irreversible("confirm.write-off")
 public class WriteOffCharge implements FormCommand<Charge, None> {
 
     private final ChargeChangeTable changes;

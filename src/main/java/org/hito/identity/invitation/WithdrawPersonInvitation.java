@@ -4,6 +4,7 @@ import java.util.UUID;
 import org.hito.audit.Trail;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.identity.People;
 import org.hito.identity.PeopleRegister;
@@ -25,6 +26,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         notice = "identity.invitation.withdrawn",
         back = "/invitations")
+@Irreversible("confirm.withdraw-invitation")
 public class WithdrawPersonInvitation implements ButtonCommand<PersonId, None> {
 
     private final PersonInvitations invitations;

@@ -3,6 +3,7 @@ package org.hito.identity.passkey;
 import org.hito.audit.Trail;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.identity.People;
 import org.hito.identity.PersonId;
@@ -23,6 +24,7 @@ import org.springframework.http.HttpStatus;
         operation = "passkey_takeAll",
         status = HttpStatus.NO_CONTENT,
         notice = "identity.passkeys.taken")
+@Irreversible("confirm.reset-passkeys")
 public class ResetPasskeys implements ButtonCommand<PersonId, None> {
 
     private final PasskeyTable table;

@@ -8,6 +8,7 @@ import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -29,6 +30,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         notice = "identity.elsewhere.left")
 @OpenToFirms
+@Irreversible("confirm.unlink-account")
 public class UnlinkAccount implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
 
     private final JoinedAccounts accounts;

@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.hito.command.ApiView;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.command.Redirect;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -22,6 +23,7 @@ import org.hito.platform.Permission;
         summary = "Sign the agreement for an organisation",
         page = "/initiatives/{id}/agreement/signatures/{organisation}",
         operation = "agreement_sign")
+@Irreversible("confirm.sign-agreement")
 public class SignWithAccount
         implements ButtonCommand<SignWithAccount.Member, SignWithAccount.Member>,
                 SubjectLoader<SignWithAccount.Member>,

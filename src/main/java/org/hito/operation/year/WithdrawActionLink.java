@@ -2,6 +2,7 @@ package org.hito.operation.year;
 
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.platform.Permission;
 import org.springframework.http.HttpStatus;
@@ -15,6 +16,7 @@ import org.springframework.http.HttpStatus;
         operation = "actionLink_withdraw",
         status = HttpStatus.NO_CONTENT,
         notice = "operation.link.withdrawn")
+@Irreversible("confirm.disable-link")
 public class WithdrawActionLink implements ButtonCommand<PlannedAction, None> {
 
     private final ActionAccess access;

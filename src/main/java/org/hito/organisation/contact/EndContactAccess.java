@@ -2,6 +2,7 @@ package org.hito.organisation.contact;
 
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 
@@ -13,6 +14,7 @@ import org.hito.platform.StateMoved;
         api = "DELETE /api/contacts/{id}/invitation",
         operation = "contact_end",
         notice = "actor.contact.access-ended")
+@Irreversible("confirm.end-access")
 public class EndContactAccess implements ButtonCommand<Contact, Contact> {
 
     private final InviteContact invite;

@@ -6,6 +6,7 @@ import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.People;
@@ -25,6 +26,7 @@ import org.hito.platform.StateMoved;
         page = "/contacts/{id}/erase",
         operation = "contact_erase",
         notice = "actor.contact.erased")
+@Irreversible("confirm.erase")
 public class EraseContact implements ButtonCommand<EraseContact.Request, Contact>, SubjectLoader<EraseContact.Request> {
 
     /** The contact, and the legal ground that the user chose on the page. */

@@ -6,6 +6,7 @@ import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.organisation.register.EarlierContacts;
 import org.hito.organisation.register.Organisation;
 import org.hito.platform.Permission;
@@ -19,6 +20,7 @@ import org.hito.platform.StateMoved;
         operation = "contact_eraseEarlier",
         notice = "actor.contact.erased",
         back = "/actors/{id}/contacts")
+@Irreversible("confirm.erase")
 public class EraseEarlierContacts implements ButtonCommand<Organisation, EraseEarlierContacts.Earlier> {
 
     /** The people of this kind that an organisation still has. */

@@ -4,6 +4,7 @@ import java.time.Clock;
 import org.hito.audit.Trail;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 
@@ -14,6 +15,7 @@ import org.hito.platform.StateMoved;
         page = "/contacts/{id}/withdraw",
         operation = "contact_withdraw",
         notice = "actor.contact.withdrawn")
+@Irreversible("confirm.withdraw-consent")
 public class WithdrawConsent implements ButtonCommand<Contact, Contact> {
 
     private final ContactTable table;

@@ -7,6 +7,7 @@ import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.Redirect;
 import org.hito.command.SentGrounds;
@@ -30,6 +31,7 @@ import org.springframework.transaction.annotation.Transactional;
         summary = "Withdraw an undecided request, or let an enrolled firm leave",
         page = "/enrolments/{id}/drop",
         operation = "enrolment_drop")
+@Irreversible("confirm.drop-enrolment")
 public class DropEnrolment implements InputCommand<Enrolment, SentGrounds, None> {
 
     private final EnrolmentTable table;

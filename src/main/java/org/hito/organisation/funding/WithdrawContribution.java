@@ -5,6 +5,7 @@ import java.time.Instant;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.Redirect;
 import org.hito.command.SentGrounds;
@@ -22,6 +23,7 @@ import org.springframework.core.annotation.Order;
         operation = "contribution_withdraw",
         may = "withdraw",
         notice = "funding.withdrawn")
+@Irreversible("confirm.withdraw-pledge")
 public class WithdrawContribution implements InputCommand<Contribution, SentGrounds, None> {
 
     private final ContributionTable table;

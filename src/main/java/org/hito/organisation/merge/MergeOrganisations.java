@@ -10,6 +10,7 @@ import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
 import org.hito.form.FieldError;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
@@ -23,6 +24,7 @@ import org.hito.platform.Permission;
         page = "/actors/{id}/merge",
         operation = "merge_merge",
         customPage = true)
+@Irreversible("confirm.merge")
 public class MergeOrganisations implements InputCommand<Organisation, SentMerge, MergeOrganisations.Survivor> {
 
     private static final int ID_LENGTH = 36;

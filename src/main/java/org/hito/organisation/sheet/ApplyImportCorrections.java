@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
 import org.hito.command.Target;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.BadInput;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
         optionalBody = true,
         notice = "actor.import.corrected",
         errors = CommandRoute.Errors.ALL)
+@Irreversible("confirm.apply-corrections")
 public class ApplyImportCorrections
         implements InputCommand<ActorImport, ApplyImportCorrections.SentCorrections, ActorImport> {
 

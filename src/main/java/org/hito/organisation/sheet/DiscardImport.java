@@ -2,6 +2,7 @@ package org.hito.organisation.sheet;
 
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.Permission;
@@ -17,6 +18,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         notice = "actor.import.discarded",
         back = "/actors/imports")
+@Irreversible("confirm.discard-import")
 public class DiscardImport implements ButtonCommand<ActorImport, None> {
 
     private final ActorImports imports;

@@ -2,8 +2,10 @@ package org.hito.project.assessment;
 
 import java.sql.Timestamp;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.Rows;
+import org.hito.project.register.GateOutcome;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -33,6 +35,20 @@ public class GateDecisions {
                 .param(project)
                 .query(ROW)
                 .single();
+    }
+
+    /** The project's latest decision, if that was to cancel it. A project that is running has been reopened since. */
+    public Optional<GateDecision> cancellation(UUID project) {
+        return of(project).stream().reduce((earlier, later) -> later).filter(it -> it.outcome() == GateOutcome.KILL);
+    }
+
+    /** Whether the council has rejected the project and has not approved it since. */
+    public boolean rejectedByCouncil(UUID project) {
+        return of(project).stream()
+                .filter(it -> it.item() != null && it.outcome() != GateOutcome.RECYCLE)
+                .reduce((earlier, later) -> later)
+                .filter(it -> it.outcome() == GateOutcome.KILL)
+                .isPresent();
     }
 
     /** Keeps a decision on a project whose row is locked. */

@@ -19,7 +19,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Puts a project before whoever decides at its gate. At G2 a macro project goes before the promoter council, as does one
- * whose money stopped by a condition of that council; the others are
+ * whose money stopped by a condition of that council or that it rejected; the others are
  * for the director, who hears the advisory council where the initiative has one with somebody in it.
  */
 @Component
@@ -73,10 +73,10 @@ public class AskDecider {
             return Asked.NOBODY;
         }
         Initiative initiative = initiatives.get(project.initiative());
-        if (macro.is(project.budget().total()) || project.stopped()) {
+        if (macro.is(project.budget().total()) || project.stopped() || decisions.rejectedByCouncil(id)) {
             return new Asked(Decider.COUNCIL, askCouncil.execute(project, initiative), null);
         }
-        if (backFromHold(project)) {
+        if (alreadyAdvised(project)) {
             return Asked.NOBODY;
         }
         return hearAdvisers
@@ -85,10 +85,10 @@ public class AskDecider {
                 .orElse(Asked.NOBODY);
     }
 
-    /** The advisers said what they think before it was put on hold, unless it could not be decided then. */
-    private boolean backFromHold(Project project) {
+    /** The advisers said what they think before it was put on hold or cancelled, unless it could not be decided then. */
+    private boolean alreadyAdvised(Project project) {
         List<GateDecision> decided = decisions.of(project.id());
         GateDecision last = decided.get(decided.size() - 1);
-        return last.outcome() == GateOutcome.HOLD && sheets.ofGate(project.id(), last.gate());
+        return (last.outcome() == GateOutcome.HOLD || last.outcome() == GateOutcome.KILL) && sheets.ofGate(project.id(), last.gate());
     }
 }

@@ -2,6 +2,7 @@ package org.hito.project.gate;
 
 import java.util.UUID;
 import org.hito.audit.Trail;
+import org.hito.project.assessment.GateDecisions;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectTrail;
 import org.hito.project.register.Projects;
@@ -15,15 +16,20 @@ public class EnterStage {
 
     private final Projects projects;
     private final Trail trail;
+    private final GateDecisions decisions;
 
-    EnterStage(Projects projects, Trail trail) {
+    EnterStage(Projects projects, Trail trail, GateDecisions decisions) {
         this.projects = projects;
         this.trail = trail;
+        this.decisions = decisions;
     }
 
-    /** What work the stage asks for; a new idea asks for none. */
+    /** What work the stage asks for; a new idea and a reopened project go straight to the gate. */
     @Transactional(propagation = Propagation.MANDATORY)
     public Work execute(UUID id) {
+        if (decisions.cancellation(id).isPresent()) {
+            return Work.NONE;
+        }
         Project project = projects.get(id);
         trail.record(ProjectTrail.of(project, "project.stage-entered")
                 .with("stage", project.stage().name())

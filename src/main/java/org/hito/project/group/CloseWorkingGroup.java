@@ -5,6 +5,7 @@ import org.hito.audit.Trail;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.SentGrounds;
 import org.hito.platform.Permission;
@@ -20,6 +21,7 @@ import org.hito.project.register.WorkingGroups;
         operation = "workingGroup_close",
         notice = "project.group.closed",
         errors = CommandRoute.Errors.NONE)
+@Irreversible("confirm.close-group")
 public class CloseWorkingGroup implements InputCommand<WorkingGroup, SentGrounds, None> {
 
     private final ProjectAccess access;

@@ -88,6 +88,7 @@ class ProjectRecords implements RecordDeclaration {
 
     private static final Set<String> MOVING = Set.of(
             "project.gate-decided",
+            "project.reopened",
             "project.resumed",
             "project.taken-up",
             "project.put-off",
@@ -100,6 +101,7 @@ class ProjectRecords implements RecordDeclaration {
             "RECYCLE", GO,
             "HOLD", HOLD,
             "KILL", KILL,
+            "project.reopened", GO,
             "project.resumed", GO,
             "project.taken-up", GO,
             "project.put-off", HOLD,
@@ -162,6 +164,7 @@ class ProjectRecords implements RecordDeclaration {
                                 "project.progress-reported",
                                 "project.proposed",
                                 "project.put-off",
+                                "project.reopened",
                                 "project.results-reported",
                                 "project.resumed",
                                 "project.screened",

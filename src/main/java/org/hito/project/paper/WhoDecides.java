@@ -3,6 +3,7 @@ package org.hito.project.paper;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.Commands;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.CurrentActor;
@@ -23,14 +24,16 @@ class WhoDecides {
     private final InboxTasks tasks;
     private final People people;
     private final CurrentActor currentActor;
+    private final Commands commands;
 
     WhoDecides(
-            GateDeciders deciders, MakersOfProject makers, InboxTasks tasks, People people, CurrentActor currentActor) {
+            GateDeciders deciders, MakersOfProject makers, InboxTasks tasks, People people, CurrentActor currentActor, Commands commands) {
         this.deciders = deciders;
         this.makers = makers;
         this.tasks = tasks;
         this.people = people;
         this.currentActor = currentActor;
+        this.commands = commands;
     }
 
     ProjectView.Decider of(Project project) {
@@ -56,6 +59,6 @@ class WhoDecides {
         boolean waits = tasks.isOpen(project.id().toString(), ProjectModels.DECISIONS);
         return waits && deciders.of(project).permission(currentActor.person()).isGranted()
                 ? List.of("decide-gate")
-                : List.of();
+                : commands.may(project);
     }
 }

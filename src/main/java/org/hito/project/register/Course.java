@@ -72,6 +72,11 @@ record Course(
         return new Course(gate, ProjectStatus.KILLED, recycled, null, at);
     }
 
+    Course reopened() {
+        mustBe(ProjectStatus.KILLED);
+        return new Course(gate, ProjectStatus.ACTIVE, recycled, null, null);
+    }
+
     boolean running() {
         return status == ProjectStatus.ACTIVE || status == ProjectStatus.HELD;
     }

@@ -198,6 +198,11 @@ public class Project {
         return next.map(BudgetPart::amount).orElse(BigDecimal.ZERO);
     }
 
+    /** Returns a cancelled project to its gate. The budget does not change. */
+    public void reopen() {
+        course = course.reopened();
+    }
+
     public void resume() {
         course = course.resumed();
     }

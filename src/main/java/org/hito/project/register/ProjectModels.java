@@ -13,4 +13,15 @@ public final class ProjectModels {
     public static final Set<String> DECISIONS = Set.of("UserTask_DecideGate", "UserTask_DecideUnmet");
 
     private ProjectModels() {}
+
+    /** The element of {@link #GATING} that calls the stage which ends at this gate. */
+    public static String stageOf(Gate gate) {
+        return switch (gate) {
+            case G0 -> "CallActivity_Idea";
+            case G1 -> "CallActivity_Screening";
+            case G2 -> "CallActivity_Formulation";
+            case G3 -> "CallActivity_Execution";
+            case G4 -> "CallActivity_Closing";
+        };
+    }
 }

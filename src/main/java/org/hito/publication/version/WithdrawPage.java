@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
@@ -37,6 +38,7 @@ import org.springframework.transaction.annotation.Transactional;
         operation = "version_withdraw",
         may = "withdraw",
         notice = "publication.withdrawn")
+@Irreversible("confirm.withdraw-page")
 public class WithdrawPage implements ButtonCommand<PageVersion, PageVersion> {
 
     private static final String WITHDRAWN = "publication.version-withdrawn";

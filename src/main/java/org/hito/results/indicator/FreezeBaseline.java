@@ -1,6 +1,7 @@
 package org.hito.results.indicator;
 
 import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
@@ -22,6 +23,7 @@ import org.springframework.core.annotation.Order;
         may = "freeze",
         notice = "results.baseline.noted")
 @CommandForm(title = "results.baseline", lead = "results.baseline.lead")
+@Irreversible("confirm.freeze-baseline")
 public class FreezeBaseline implements FormCommand<Indicator, None> {
 
     private final IndicatorTable table;

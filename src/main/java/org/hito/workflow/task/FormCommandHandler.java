@@ -4,6 +4,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.util.Objects;
 import org.hito.command.CommandDefinition;
 import org.hito.command.CommandHandler;
+import org.hito.command.Confirmation;
 import org.hito.command.Route;
 import org.hito.command.SentForm;
 import org.hito.command.Target;
@@ -38,7 +39,8 @@ record FormCommandHandler<S, R>(
 
     String submit(HttpServletRequest request, NativeWebRequest upload, Model model, RedirectAttributes flash) {
         Visit<S> visit = visit(request, model, false);
-        return pages.sent(visit.layout, visit.form, upload, model, data -> forms.submit(
+        String question = Confirmation.pending(definition.type(), visit.target.parameters()).orElse(null);
+        return pages.sent(visit.layout, visit.form, upload, model, question, data -> forms.submit(
                         definition,
                         visit.target,
                         new SentForm(data, null),

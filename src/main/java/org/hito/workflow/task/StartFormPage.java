@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.hito.command.Confirmation;
 import org.hito.form.FieldError;
 import org.hito.form.FormBody;
 import org.hito.form.FormData;
@@ -192,6 +193,11 @@ public class StartFormPage {
      */
     public String sent(
             Around around, Handed form, NativeWebRequest request, Model model, Function<ObjectNode, String> act) {
+        return sent(around, form, request, model, null, act);
+    }
+
+    /** @param question message key of the confirmation that the user has yet to give, or null */
+    String sent(Around around, Handed form, NativeWebRequest request, Model model, @Nullable String question, Function<ObjectNode, String> act) {
         MultiValueMap<String, String> typed = TypedForm.plain(typed(request));
         Handed handed = form.on(form.topic().on(request.getParameter(TOPIC)));
         try {
@@ -200,7 +206,7 @@ public class StartFormPage {
                 return edited(around, handed, typed, List.of(), model);
             }
             ObjectNode data = browser.decode(handed.schema(), typed, handed.initial());
-            return pressed(around, handed, typed, data, act, model);
+            return pressed(around, handed, typed, data, question, act, model);
         } catch (FormInvalid invalid) {
             answer(request, HttpStatus.UNPROCESSABLE_CONTENT);
             return edited(around, handed, typed, invalid.fieldErrors(), model);
@@ -227,6 +233,7 @@ public class StartFormPage {
             Handed handed,
             MultiValueMap<String, String> typed,
             ObjectNode data,
+            @Nullable String question,
             Function<ObjectNode, String> act,
             Model model) {
         String action = typed.getFirst(FormBody.ACTION);
@@ -246,7 +253,7 @@ public class StartFormPage {
         boolean asks = !warnings.isEmpty() && !answered;
         String next = Objects.requireNonNull(transaction.execute(status -> {
             String there = act.apply(data);
-            if (asks) {
+            if (asks || question != null) {
                 // nobody is asked whether to go on with what is refused afterwards
                 status.setRollbackOnly();
             } else {
@@ -254,7 +261,10 @@ public class StartFormPage {
             }
             return there;
         }));
-        return asks ? edited(around, handed, typed, List.of(), model) : next;
+        if (asks) {
+            return edited(around, handed, typed, List.of(), model);
+        }
+        return question == null ? next : new Confirmation(question, around.about(), around.path(), around.path(), typed).show(model);
     }
 
     private String again(Around around) {

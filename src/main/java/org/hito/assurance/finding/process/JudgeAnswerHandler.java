@@ -6,6 +6,7 @@ import org.hito.assurance.finding.Finding.Act;
 import org.hito.assurance.finding.Findings;
 import org.hito.assurance.finding.SayToFinding;
 import org.hito.assurance.finding.process.JudgeAnswerForm.Decision;
+import org.hito.command.Irreversible;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
@@ -14,6 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Whoever wrote a finding closes it, or says what is missing. */
 @Component
+@Irreversible(value = "confirm.close-finding", field = "decision", option = "CLOSE")
 class JudgeAnswerHandler implements FormHandler<JudgeAnswerForm> {
 
     private final Findings findings;

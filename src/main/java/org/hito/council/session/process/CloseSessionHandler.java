@@ -2,6 +2,7 @@ package org.hito.council.session.process;
 
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.Irreversible;
 import org.hito.council.session.AddRemark;
 import org.hito.council.session.CloseSession;
 import org.hito.workflow.task.FormHandler;
@@ -10,6 +11,7 @@ import org.springframework.stereotype.Component;
 
 /** The end of a session, by the task that asks for it once everything was treated. */
 @Component
+@Irreversible("confirm.close-session")
 class CloseSessionHandler implements FormHandler<CloseSessionForm> {
 
     private final AddRemark remarks;

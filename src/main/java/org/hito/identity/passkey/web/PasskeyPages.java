@@ -2,6 +2,7 @@ package org.hito.identity.passkey.web;
 
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.UUID;
+import org.hito.command.Irreversible;
 import org.hito.command.NotACommand;
 import org.hito.identity.People;
 import org.hito.identity.passkey.Passkeys;
@@ -59,6 +60,7 @@ class PasskeyPages {
     }
 
     @PostMapping("/me/passkeys/{id}/remove")
+    @Irreversible("confirm.remove-passkey")
     String remove(@PathVariable UUID id, RedirectAttributes redirect) {
         passkeys.remove(id);
         redirect.addFlashAttribute("notice", "identity.passkey.removed");

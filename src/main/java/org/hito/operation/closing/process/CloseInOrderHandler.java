@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.Irreversible;
 import org.hito.initiative.OpenAtEnd.Open;
 import org.hito.initiative.Settled;
 import org.hito.operation.closing.CloseInOrder;
@@ -20,6 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Hands out what is still open, and ends the initiative. */
 @Component
+@Irreversible("confirm.close-initiative")
 class CloseInOrderHandler implements FormHandler<CloseInOrderForm> {
 
     private final OpenMatters matters;

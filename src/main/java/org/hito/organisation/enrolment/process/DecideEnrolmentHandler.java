@@ -2,6 +2,7 @@ package org.hito.organisation.enrolment.process;
 
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.Irreversible;
 import org.hito.organisation.enrolment.DecideEnrolment;
 import org.hito.organisation.enrolment.Enrolment;
 import org.hito.organisation.enrolment.Enrolments;
@@ -16,6 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The director's decision on a firm. */
 @Component
+@Irreversible(value = "confirm.decline-enrolment", field = "decision", option = "DECLINE")
 class DecideEnrolmentHandler implements FormHandler<DecideEnrolmentForm> {
 
     private final Enrolments enrolments;

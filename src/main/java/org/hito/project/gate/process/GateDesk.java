@@ -4,18 +4,24 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import org.hito.form.FieldError;
+import org.hito.form.FormField;
+import org.hito.form.FormOption;
+import org.hito.form.FormSchema;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
 import org.hito.project.gate.DecideGate;
 import org.hito.project.gate.DecideGate.Verdict;
 import org.hito.project.paper.GateFindings;
 import org.hito.project.register.GateOutcome;
+import org.hito.project.register.Projects;
 import org.hito.project.register.Turn;
 import org.hito.project.register.process.ProjectKey;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -30,24 +36,41 @@ class GateDesk {
     private final CommunityCalendar calendar;
     private final CurrentActor currentActor;
     private final JsonMapper json;
+    private final Projects projects;
+    private final MessageSource messages;
 
     GateDesk(
             GateFindings findings,
             DecideGate decideGate,
             CommunityCalendar calendar,
             CurrentActor currentActor,
-            JsonMapper json) {
+            JsonMapper json, Projects projects, MessageSource messages) {
         this.findings = findings;
         this.decideGate = decideGate;
         this.calendar = calendar;
         this.currentActor = currentActor;
         this.json = json;
+        this.projects = projects;
+        this.messages = messages;
     }
 
     FormPrefill prefill(TaskFacts task) {
         String words = findings.of(ProjectKey.of(task));
         return FormPrefill.of(
                 json.createObjectNode().put("findings", words.substring(0, Math.min(words.length(), LONGEST))));
+    }
+
+    /** Names the stage, and labels the option to cancel. Older copies of the form call it "Terminar", which reads as "finish". */
+    FormSchema labelled(TaskFacts task, FormSchema form) {
+        FormOption cancel = new FormOption(GateOutcome.KILL.name(), text("confirm.cancel-project"));
+        FormField decision = form.field("decision").orElseThrow();
+        List<FormOption> options = decision.options().stream().map(it -> it.value().equals(cancel.value()) ? cancel : it).toList();
+        String stage = text("project.under-review", text("Gate." + projects.get(ProjectKey.of(task)).gate()));
+        return form.withChoice(decision.path(), options).helping(decision.path(), (stage + " " + decision.help()).strip());
+    }
+
+    private String text(String key, Object... arguments) {
+        return messages.getMessage(key, arguments, LocaleContextHolder.getLocale());
     }
 
     List<FieldError> past(Answers answers) {

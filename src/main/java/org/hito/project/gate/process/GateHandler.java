@@ -2,13 +2,16 @@ package org.hito.project.gate.process;
 
 import java.util.List;
 import java.util.Map;
+import org.hito.command.Irreversible;
 import org.hito.form.FieldError;
+import org.hito.form.FormSchema;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
 
 /** What both forms of decision have in common; they differ in what may be decided. */
+@Irreversible(value = "confirm.cancel-project", field = "decision", option = "KILL")
 abstract class GateHandler<F extends GateForm> implements FormHandler<F> {
 
     private final GateDesk desk;
@@ -26,6 +29,11 @@ abstract class GateHandler<F extends GateForm> implements FormHandler<F> {
     @Override
     public FormPrefill prefill(TaskFacts task) {
         return desk.prefill(task);
+    }
+
+    @Override
+    public FormSchema offered(TaskFacts task, FormSchema form) {
+        return desk.labelled(task, form);
     }
 
     @Override

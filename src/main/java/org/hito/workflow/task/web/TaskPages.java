@@ -3,7 +3,9 @@ package org.hito.workflow.task.web;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
+import org.hito.command.Confirmation;
 import org.hito.command.NotACommand;
 import org.hito.form.FieldError;
 import org.hito.form.FormBody;
@@ -17,6 +19,7 @@ import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.Notices;
 import org.hito.workflow.task.TaskBrowserForm;
+import org.hito.workflow.task.TaskConfirmations;
 import org.hito.workflow.task.TaskForms.Handed;
 import org.hito.workflow.task.TaskPage;
 import org.hito.workflow.task.TypedForm;
@@ -49,6 +52,7 @@ class TaskPages {
     private final Notices notices;
     private final Awaited awaited;
     private final TaskBrowserForm browser;
+    private final TaskConfirmations confirmations;
 
     TaskPages(
             MyTasks tasks,
@@ -58,7 +62,7 @@ class TaskPages {
             WhatFollows follows,
             Notices notices,
             Awaited awaited,
-            TaskBrowserForm browser) {
+            TaskBrowserForm browser, TaskConfirmations confirmations) {
         this.tasks = tasks;
         this.taskPage = taskPage;
         this.handle = handle;
@@ -67,6 +71,7 @@ class TaskPages {
         this.notices = notices;
         this.awaited = awaited;
         this.browser = browser;
+        this.confirmations = confirmations;
     }
 
     @GetMapping("/inbox")
@@ -120,6 +125,10 @@ class TaskPages {
             if ("draft".equals(typed.getFirst(FormBody.ACTION))) {
                 flash.addFlashAttribute("notice", "inbox.draft.saved");
                 return "redirect:/tasks/" + id;
+            }
+            Optional<Confirmation> question = confirmations.pending(id, subject(shown), handed, typed);
+            if (question.isPresent()) {
+                return question.get().show(model);
             }
             complete.execute(id, data, null);
         } catch (FormInvalid invalid) {
@@ -207,5 +216,10 @@ class TaskPages {
     private static @Nullable UUID initiative(TaskPage.Shown shown) {
         MyTasks.Named named = shown.task().initiative();
         return named == null ? null : named.id();
+    }
+
+    private static @Nullable String subject(TaskPage.Shown shown) {
+        MyTasks.Named named = shown.task().project() == null ? shown.task().initiative() : shown.task().project();
+        return named == null ? null : named.name();
     }
 }

@@ -1,0 +1,26 @@
+package org.hito.command;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+
+/**
+ * Makes pages explain the effect and ask before they run a command, a task's form handler or a controller method. The API does not ask.
+ */
+@Documented
+@Inherited
+@java.lang.annotation.Target({ElementType.TYPE, ElementType.METHOD})
+@Retention(RetentionPolicy.RUNTIME)
+public @interface Irreversible {
+
+    /** The message key of the action's name. The same key followed by {@code .effect} explains what will happen. */
+    String value();
+
+    /** The choice that has an irreversible option. Empty if the action is irreversible with any input. */
+    String field() default "";
+
+    /** The irreversible option of {@link #field}. */
+    String option() default "";
+}

@@ -1,0 +1,49 @@
+package org.hito.project.gate;
+
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.council.body.Bodies;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.Initiatives;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.project.assessment.GateDecision;
+import org.hito.project.assessment.GateDecisions;
+import org.hito.project.register.GateDeciders;
+import org.hito.project.register.Project;
+import org.hito.project.register.ProjectStatus;
+import org.springframework.stereotype.Component;
+
+/** Says whether the current user may reopen a project now. */
+@Component
+class ReopeningRule {
+
+    private final GateDecisions decisions;
+    private final GateDeciders deciders;
+    private final Initiatives initiatives;
+    private final Bodies bodies;
+    private final CurrentActor currentActor;
+
+    ReopeningRule(GateDecisions decisions, GateDeciders deciders, Initiatives initiatives, Bodies bodies, CurrentActor currentActor) {
+        this.decisions = decisions;
+        this.deciders = deciders;
+        this.initiatives = initiatives;
+        this.bodies = bodies;
+        this.currentActor = currentActor;
+    }
+
+    Permission permission(Project project) {
+        Optional<GateDecision> cancellation = project.status() == ProjectStatus.KILLED ? decisions.cancellation(project.id()) : Optional.empty();
+        if (cancellation.isEmpty()) {
+            return Permission.granted().unless(true, () -> new StateMoved("problem.project-not-cancelled"));
+        }
+        Initiative initiative = initiatives.get(project.initiative());
+        UUID person = currentActor.person();
+        boolean decides = cancellation.get().item() == null
+                ? deciders.of(project).people().contains(person)
+                : initiative.body() != null && bodies.chairedBy(person).contains(initiative.body());
+        return Permission.granted().unless(!decides, () -> new NotAllowed("problem.only-decider-reopens")).and(initiative.status().work());
+    }
+}
