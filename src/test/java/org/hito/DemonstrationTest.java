@@ -143,7 +143,7 @@ class DemonstrationTest {
         assertThat(Paper.flat(Paper.text(paper)))
                 .contains("Compra conjunta de conductores y aislantes", "Medido con las mismas empresas.")
                 .contains("Conviene fijar desde el principio quién paga el segundo año")
-                .contains("G4: Seguir adelante", "190.000.000 COP");
+                .contains("G4: Aprobado", "190.000.000 COP");
         assertThat(client.bytes("auditor", path)).isEqualTo(paper);
         String open = client.get("auditor", "/api/projects?status=HELD")
                 .body()

@@ -124,6 +124,7 @@ class CouncilInBrowserIT {
             member.press("details.act:has(form[action$='/recusals']) summary");
             member.page.fill("#recuse-grounds", "Mi entidad se beneficia de este asunto.");
             member.press("form[action$='/recusals'] button");
+            member.press("#confirmation button");
         }
     }
 

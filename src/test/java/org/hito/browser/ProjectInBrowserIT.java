@@ -69,7 +69,7 @@ class ProjectInBrowserIT {
         assertThat(recycled && held).isTrue();
         try (Visitor visitor = Visitor.withSession(port, Screen.PLAIN, as.session("director"))) {
             visitor.open(project);
-            assertThat(visitor.text()).contains("Devuelto", "En espera", "Cerrado");
+            assertThat(visitor.text()).contains("Devuelto", "En espera", "Finalizado");
         }
         for (Screen screen : Screen.PAIRS.get(0)) {
             try (Visitor visitor = Visitor.withSession(port, screen, as.session("director"))) {

@@ -75,7 +75,7 @@ class GatesByTwoTest extends ProjectJourney {
                 .isTrue();
         assertThat(page("director", "/projects/" + own))
                 .contains(as.view("director").displayName()
-                        + " propuso el proyecto, y también decidió en esta compuerta.");
+                        + " propuso el proyecto, y también decidió en este paso de etapa.");
         assertThat(page("director", "/projects/" + other)).doesNotContain("y también deci");
     }
 
@@ -113,7 +113,7 @@ class GatesByTwoTest extends ProjectJourney {
                         () -> follows.after(gate.path("id").asString()).said()))
                 .as("of which project, and who goes on with it")
                 .contains(name, as.view("director").displayName());
-        assertThat(page("director", "/")).contains("«" + name + "»: en la compuerta G0 se decidió «Seguir adelante»");
+        assertThat(page("director", "/")).contains("«" + name + "»: en el paso de etapa G0 se decidió «Aprobado»");
     }
 
     @Test

@@ -43,7 +43,7 @@ class ProjectMoneyTest extends ProjectJourney {
         for (ApiClient.Answer refused : List.of(receive(contribution, 1), spend(contribution, 1, "Universidad"))) {
             assertThat(refused.status()).isEqualTo(409);
             assertThat(refused.body().path("type").asString()).isEqualTo("urn:hito:problem:funds-frozen");
-            assertThat(refused.body().path("detail").asString()).contains("terminado", "Retírelo");
+            assertThat(refused.body().path("detail").asString()).contains("cancelado", "Retírelo");
         }
         assertThat(promise(id, "Tarde", 5).status()).isEqualTo(422);
         assertThat(client.get("director", "/api/forms/record-contribution?initiative=" + initiative)
@@ -277,7 +277,7 @@ class ProjectMoneyTest extends ProjectJourney {
 
         JsonNode giver = given.path("organisation");
         correct(giver, "ACADEMIA");
-        assertThat(decideToGo(id).body().path("detail").asString()).contains("no puede faltar");
+        assertThat(decideToGo(id).body().path("detail").asString()).contains("un requisito obligatorio");
         assertThat(project(id).path("gate").asString()).isEqualTo("G2");
 
         correct(giver, "FIRM");
@@ -306,7 +306,7 @@ class ProjectMoneyTest extends ProjectJourney {
                 LocalDate.now(ZoneOffset.UTC))));
         assertThat(project(id).path("frozenBy").asString()).isEqualTo("STOPPED");
         String task = tasks("director", id).get(0).path("id").asString();
-        assertThat(page("director", "/tasks/" + task)).contains("diga otra vez que el proyecto sigue");
+        assertThat(page("director", "/tasks/" + task)).contains("apruebe de nuevo el proyecto");
         assertThat(page("director", "/projects/" + id)).contains("diga otra vez que el proyecto sigue");
 
         next(id, "report-progress");

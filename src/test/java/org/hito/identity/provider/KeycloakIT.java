@@ -90,7 +90,7 @@ class KeycloakIT {
                 .containsSubsequence("identity.person-came", "identity.role-given-by-rule", "identity.signed-in-by");
 
         // she has no password, and so no other way in
-        assertThat(browser.open("/me/accounts").send("/leave", Map.of()).status())
+        assertThat(browser.open("/me/accounts").send("/leave", Map.of("_confirmed", "true")).status())
                 .isEqualTo(409);
 
         Map<String, Object> account =

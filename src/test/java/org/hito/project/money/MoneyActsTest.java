@@ -172,7 +172,7 @@ class MoneyActsTest {
         String reason = Answer.of(
                 mvc,
                 200,
-                get("/api/audit/search?kind=access&words=las compuertas han liberado&about=" + project)
+                get("/api/audit/search?kind=access&words=supera los recursos liberados&about=" + project)
                         .with(as.person(auditor)));
         assertThat(JsonPath.<List<String>>read(reason, "$.items[*].summary"))
                 .singleElement()
