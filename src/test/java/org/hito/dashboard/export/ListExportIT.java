@@ -40,6 +40,7 @@ class ListExportIT {
 
     @ParameterizedTest
     @ValueSource(strings = {
+        "/initiatives",
         "/findings",
         "/conditions?all=true",
         "/minutes",
@@ -101,6 +102,7 @@ class ListExportIT {
     void followsTheReadRuleOfThePage() throws Exception {
         assertThat(open("council1", "/initiatives/{initiative}/needs?export=xlsx").getStatus()).isEqualTo(403);
         assertThat(open("admin", "/initiatives/{initiative}/funding?export=xlsx").getStatus()).isEqualTo(404);
+        assertThat(export("admin", "/initiatives").get(1).getPhysicalCellCount()).as("reference and name").isEqualTo(2);
         assertThat(export("director", "/charges?status=")).hasSizeGreaterThan(1);
         assertThat(export("council1", "/charges?status=")).hasSize(1);
     }

@@ -54,7 +54,7 @@ class FirmNetworkPages {
                 .column("purpose", it -> it.purpose())
                 .column("start", it -> it.foundedOn())
                 .column("firms", it -> it.current().size())
-                .column("status", it -> it.standing())
+                .column("active", it -> it.standing() == FirmNetwork.Standing.ACTIVE)
                 .column("business", it -> it.moved());
         return "business/networks";
     }

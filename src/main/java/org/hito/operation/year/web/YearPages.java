@@ -118,7 +118,7 @@ class YearPages {
                 .column("end", it -> it.end())
                 .column("budget", it -> it.money())
                 .column("progress", it -> it.progress())
-                .column("status", it -> it.status())
+                .column("status", it -> ListExport.text("export.action." + it.status()))
                 .column("notes", it -> it.note());
         return "operation/year";
     }
