@@ -18,11 +18,14 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeList;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.Projects;
 import org.hito.project.register.WorkingGroup;
+import org.hito.workflow.deadline.Deadline;
+import org.hito.workflow.deadline.Deadlines;
 import org.hito.workflow.task.Awaited;
 import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.MyTasks;
@@ -36,6 +39,7 @@ import org.springframework.stereotype.Component;
 public class StartPage {
 
     private static final int TASKS = 5;
+    private static final int DAYS_AHEAD = 30;
     private static final int LINES = 8;
     private static final int ENTRIES = 8;
     private static final int DECIDED = 3;
@@ -78,6 +82,7 @@ public class StartPage {
             PageOf<MyTasks.TaskView> tasks,
             List<Notices.Notice> notices,
             List<AwaitedAct> awaited,
+            List<Deadline> deadlines,
             List<InitiativeList.Row> mine,
             int others,
             Set<UUID> directed,
@@ -108,6 +113,8 @@ public class StartPage {
     private final InitiativeHistory sentences;
     private final JdbcClient jdbc;
     private final Clock clock;
+    private final Deadlines deadlines;
+    private final CommunityCalendar calendar;
 
     StartPage(
             People people,
@@ -123,7 +130,7 @@ public class StartPage {
             History history,
             InitiativeHistory sentences,
             JdbcClient jdbc,
-            Clock clock) {
+            Clock clock, Deadlines deadlines, CommunityCalendar calendar) {
         this.people = people;
         this.tasks = tasks;
         this.notices = notices;
@@ -138,6 +145,8 @@ public class StartPage {
         this.sentences = sentences;
         this.jdbc = jdbc;
         this.clock = clock;
+        this.deadlines = deadlines;
+        this.calendar = calendar;
     }
 
     public Desk desk() {
@@ -150,6 +159,7 @@ public class StartPage {
                 tasks.page(null, MyTasks.Scope.BOTH, null, TASKS),
                 notices.mine(TASKS),
                 awaited.mine(),
+                deadlines.pending(new Deadlines.Filter(null, null, calendar.today().plusDays(DAYS_AHEAD)), null, LINES),
                 mine,
                 mine.size() < LINES ? 0 : initiatives.countOfMine(PageLimit.MAX) - LINES,
                 directed(person, mine),

@@ -31,6 +31,7 @@ public class CalendarFeed {
 
     private static final int DAYS_BACK = 31;
     private static final int MONTHS_AHEAD = 18;
+    private static final int MAX_OVERDUE = 200;
     /** Something that is due at a moment stands there with some length, or calendars show nothing of it. */
     private static final Duration SEEN = Duration.ofMinutes(15);
 
@@ -54,6 +55,7 @@ public class CalendarFeed {
         file.add(new ProdId("-//Hito//calendar//ES"));
         file.add(ImmutableVersion.VERSION_2_0);
         file.add(new XProperty("X-WR-CALNAME", "Hito · " + community.name()));
+        days.overdueBefore(today.minusDays(DAYS_BACK), MAX_OVERDUE).forEach(it -> file.add(event(it, root)));
         all.forEach(it -> file.add(event(it, root)));
         StringWriter text = new StringWriter();
         try {

@@ -2,6 +2,8 @@ package org.hito.dashboard.calendar;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Locale;
+import org.hito.workflow.deadline.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param until when it ends, or null
  * @param path the page that it is about
  * @param over it is done: a milestone was approved, a session was held
+ * @param deadline the declared due date that this entry shows, or null
  */
 public record Dated(
         Kind kind,
@@ -21,7 +24,36 @@ public record Dated(
         @Nullable Instant until,
         String title,
         String path,
-        boolean over) {
+        boolean over,
+        @Nullable Deadline deadline) {
+
+    Dated(Kind kind, String id, LocalDate day, @Nullable Instant at, @Nullable Instant until, String title, String path, boolean over) {
+        this(kind, id, day, at, until, title, path, over, null);
+    }
+
+    /** {@link Kind} is released and gains no values, so a deadline gets the nearest one. */
+    static Dated of(Deadline it) {
+        Kind kind = switch (it.kind()) {
+            case "PAYMENT", "PLEDGE" -> Kind.PAYMENT;
+            default -> Kind.TASK;
+        };
+        String title = it.initiativeName() == null ? it.title() : it.title() + " · " + it.initiativeName();
+        return new Dated(kind, it.kind().toLowerCase(Locale.ROOT) + "-" + it.id(), it.day(), null, null, title, it.path(), false, it);
+    }
+
+    /** The exact kind. */
+    public String type() {
+        return deadline == null ? kind.name() : deadline.kind();
+    }
+
+    /** The message key of the type. */
+    public String label() {
+        return (deadline == null ? "portfolio.calendar.kind." : "deadline.kind.") + type();
+    }
+
+    public boolean overdue(LocalDate today) {
+        return deadline != null ? deadline.overdue() : !over && day.isBefore(today) && kind != Kind.SESSION && kind != Kind.ENCOUNTER;
+    }
 
     /** What it is, in the order in which a day tells it. */
     public enum Kind {

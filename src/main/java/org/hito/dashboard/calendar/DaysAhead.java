@@ -12,6 +12,7 @@ import org.hito.dashboard.calendar.Dated.Kind;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
+import org.hito.workflow.deadline.Deadlines;
 import org.hito.workflow.task.MyTasks;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -32,31 +33,30 @@ public class DaysAhead {
     private final QuestionDays questions;
     private final CouncilDays councils;
     private final ConditionList conditions;
-    private final PaymentDays payments;
     private final EncounterDays encounters;
     private final MyTasks tasks;
     private final CommunityCalendar calendar;
     private final MessageSource messages;
+    private final Deadlines deadlines;
 
     DaysAhead(
             MilestoneDays milestones,
             QuestionDays questions,
             CouncilDays councils,
             ConditionList conditions,
-            PaymentDays payments,
             EncounterDays encounters,
             MyTasks tasks,
             CommunityCalendar calendar,
-            MessageSource messages) {
+            MessageSource messages, Deadlines deadlines) {
         this.milestones = milestones;
         this.questions = questions;
         this.councils = councils;
         this.conditions = conditions;
-        this.payments = payments;
         this.encounters = encounters;
         this.tasks = tasks;
         this.calendar = calendar;
         this.messages = messages;
+        this.deadlines = deadlines;
     }
 
     /** Day by day, both days included. */
@@ -75,8 +75,25 @@ public class DaysAhead {
         List<Instant> days =
                 from.datesUntil(to.plusDays(2)).map(calendar::startOf).toList();
         return of(
-                new DaysAsked(from, to, most),
+                new DaysAsked(from, to, most, true),
                 tasks.ofDays(days, TOLD, most).stream().map(this::task));
+    }
+
+    /** What was due before a day and is still open, the oldest first. The day must not be after today. */
+    @Transactional(readOnly = true)
+    public List<Dated> overdueBefore(LocalDate day, int limit) {
+        DaysAsked days = DaysAsked.until(day.minusDays(1), limit);
+        List<Instant> span = List.of(calendar.startOf(days.from()), calendar.startOf(day));
+        return Stream.of(
+                        milestones.of(days).filter(it -> !it.over()),
+                        conditions(days),
+                        questions.reviews(days),
+                        deadlines.overdue(days.to(), limit).stream().map(Dated::of),
+                        tasks.ofDays(span, TOLD, limit).stream().map(this::task))
+                .flatMap(it -> it)
+                .sorted(Comparator.comparing(Dated::day).thenComparing(Dated::title))
+                .limit(limit)
+                .toList();
     }
 
     private List<Dated> of(DaysAsked days, Stream<Dated> tasks) {
@@ -88,7 +105,7 @@ public class DaysAhead {
                         councils.of(days),
                         conditions(days),
                         questions.reviews(days),
-                        payments.of(days),
+                        deadlines.within(days.firsts(), days.lasts(), days.most()).stream().map(Dated::of),
                         encounters.between(from, to),
                         tasks)
                 .flatMap(it -> it)
@@ -134,6 +151,9 @@ public class DaysAhead {
 
     /** What it is and its title, as one line. */
     public String said(Dated it) {
+        if (it.deadline() != null) {
+            return messages.getMessage(it.label(), null, LocaleContextHolder.getLocale()) + ": " + it.title();
+        }
         return messages.getMessage(
                 "portfolio.calendar.said." + it.kind(), new Object[] {it.title()}, LocaleContextHolder.getLocale());
     }

@@ -12,7 +12,7 @@ import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
  *
  * @param most of one kind in a span
  */
-record DaysAsked(LocalDate from, LocalDate to, int most) {
+record DaysAsked(LocalDate from, LocalDate to, int most, boolean daily) {
 
     private static final int ALL = Integer.MAX_VALUE;
 
@@ -21,15 +21,20 @@ record DaysAsked(LocalDate from, LocalDate to, int most) {
             "unnest(:firsts::date[], :lasts::date[], :begins::timestamptz[], :ends::timestamptz[]) AS span (first, last, begins, ends)";
 
     static DaysAsked whole(LocalDate from, LocalDate to) {
-        return new DaysAsked(from, to, ALL);
+        return new DaysAsked(from, to, ALL, false);
+    }
+
+    /** One span with all days up to this one. */
+    static DaysAsked until(LocalDate last, int most) {
+        return new DaysAsked(LocalDate.EPOCH, last, most, false);
     }
 
     List<LocalDate> firsts() {
-        return most == ALL ? List.of(from) : from.datesUntil(to.plusDays(1)).toList();
+        return daily ? from.datesUntil(to.plusDays(1)).toList() : List.of(from);
     }
 
     List<LocalDate> lasts() {
-        return most == ALL ? List.of(to) : firsts();
+        return daily ? firsts() : List.of(to);
     }
 
     StatementSpec bind(StatementSpec statement, CommunityCalendar calendar) {

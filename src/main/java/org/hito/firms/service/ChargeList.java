@@ -1,6 +1,5 @@
 package org.hito.firms.service;
 
-import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +10,7 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.funding.ServiceIncome;
+import org.hito.organisation.funding.ServiceIncome.Earned;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageLimit;
@@ -108,17 +108,6 @@ public class ChargeList implements ServiceIncome, SubjectLoader<Charge> {
     /** Ids of the files that prove payments in an initiative. */
     public Set<String> receipts(UUID initiative) {
         return payments.receipts(initiative);
-    }
-
-    /**
-     * The first ones, in some spans of days, that are still to be paid and of which the acting person records it, by their last day.
-     *
-     * @param firsts days with which the spans begin
-     * @param lasts days with which they end
-     * @param most of one span
-     */
-    public List<Charge> due(List<LocalDate> firsts, List<LocalDate> lasts, int most) {
-        return table.due(firsts, lasts, most);
     }
 
     @Override

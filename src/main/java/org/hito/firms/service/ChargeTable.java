@@ -1,7 +1,5 @@
 package org.hito.firms.service;
 
-import java.time.LocalDate;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -11,8 +9,6 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeStatus;
-import org.hito.initiative.Team;
 import org.hito.organisation.funding.ServiceIncome;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Cursor;
@@ -65,14 +61,6 @@ class ChargeTable {
     /** Asked once of each initiative, and not of each charge. */
     private static final String SEEN =
             "%s AND s.initiative IN (%s OFFSET 0)".formatted(InitiativeAccess.SEES_ANY, InitiativeAccess.ALL_SEEN);
-
-    /** The acting person records what is paid there. */
-    private static final String RECORDED =
-            """
-            EXISTS (SELECT 1 FROM %s t JOIN initiative_view i ON i.id = t.initiative
-              WHERE t.initiative = charge.initiative AND t.person = :person AND t.role <> 'SECRETARY' AND i.status = ANY (:atWork))
-            """
-                    .formatted(Team.TODAY);
 
     /**
      * What is looked for.
@@ -151,28 +139,6 @@ class ChargeTable {
                                 + brief(filter) + " GROUP BY currency ORDER BY currency",
                         filter)
                 .query(SUM)
-                .list();
-    }
-
-    /**
-     * The first ones, in some spans of days, that are still to be paid and of which the acting person records it.
-     *
-     * @param firsts days with which the spans begin
-     * @param lasts days with which they end
-     * @param most of one span
-     */
-    List<Charge> due(List<LocalDate> firsts, List<LocalDate> lasts, int most) {
-        return access.bind(asked(
-                        "SELECT found.* FROM unnest(:firsts::date[], :lasts::date[]) AS span (first, last) CROSS JOIN LATERAL (SELECT * FROM "
-                                + CHARGES
-                                + " WHERE pay_by BETWEEN span.first AND span.last AND status = ANY (:statuses) AND "
-                                + RECORDED + " ORDER BY pay_by, id LIMIT :most) found ORDER BY pay_by, id"))
-                .param("firsts", firsts.stream().map(LocalDate::toString).toArray(String[]::new))
-                .param("lasts", lasts.stream().map(LocalDate::toString).toArray(String[]::new))
-                .param("statuses", names(ChargeList.OPEN.stream()))
-                .param("atWork", names(Arrays.stream(InitiativeStatus.values()).filter(InitiativeStatus::atWork)))
-                .param("most", most)
-                .query(ROW)
                 .list();
     }
 

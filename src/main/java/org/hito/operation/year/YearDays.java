@@ -2,6 +2,7 @@ package org.hito.operation.year;
 
 import java.time.Clock;
 import java.time.Instant;
+import java.time.LocalDate;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
 import org.springframework.stereotype.Component;
@@ -33,5 +34,10 @@ public class YearDays {
                         ? days.endOfWorkingDay(AFTER_A_QUARTER, calendar.endOf(year.endOfQuarter()))
                         : days.endOfWorkingDay(AFTER_THE_YEAR, calendar.endOf(year.last()));
         };
+    }
+
+    /** The last day for the annual report of a calendar year. */
+    LocalDate reportDay(int year) {
+        return days.plus(LocalDate.of(year, 12, 31), AFTER_THE_YEAR);
     }
 }

@@ -29,9 +29,11 @@ class IndicatorTable {
             """;
 
     private final JdbcClient jdbc;
+    private final MeasurementSchedule schedule;
 
-    IndicatorTable(JdbcClient jdbc) {
+    IndicatorTable(JdbcClient jdbc, MeasurementSchedule schedule) {
         this.jdbc = jdbc;
+        this.schedule = schedule;
     }
 
     /** Those of initiatives themselves first, each by name. */
@@ -101,6 +103,8 @@ class IndicatorTable {
                 .update();
         if (series.baseline() != null) {
             freeze(indicator, series.number(), series.baseline());
+        } else {
+            schedule.refresh(indicator);
         }
         aim(indicator, series.number(), 0, series.targets());
     }
@@ -123,6 +127,7 @@ class IndicatorTable {
                         """)
                 .params(baseline.value(), baseline.on(), baseline.source(), indicator, series)
                 .update();
+        schedule.refresh(indicator);
     }
 
     /** Operating initiatives of which nothing is measured. */

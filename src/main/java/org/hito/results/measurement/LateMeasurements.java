@@ -8,6 +8,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.scheduling.OnTheHour;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
+import org.hito.results.indicator.MeasurementSchedule;
 import org.hito.workflow.engine.Processes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
@@ -28,24 +29,27 @@ public class LateMeasurements {
     private final Processes processes;
     private final CommunityCalendar calendar;
     private final LateTable table;
+    private final MeasurementSchedule schedule;
 
     LateMeasurements(
             Indicators indicators,
             Measurements measurements,
             Processes processes,
             CommunityCalendar calendar,
-            LateTable table) {
+            LateTable table, MeasurementSchedule schedule) {
         this.indicators = indicators;
         this.measurements = measurements;
         this.processes = processes;
         this.calendar = calendar;
         this.table = table;
+        this.schedule = schedule;
     }
 
     /** Opens a task for each that is late and has none; a second node finds them asked. */
     @Transactional
     @OnTheHour
     public void ask() {
+        schedule.refreshAll();
         Map<UUID, Measurement> newest = measurements.newest();
         for (Indicator it : indicators.operating()) {
             LocalDate due = it.due(day(it, newest.get(it.id())), calendar.dayOf(it.followedSince()));

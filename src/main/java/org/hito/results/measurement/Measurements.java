@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.platform.Rows;
+import org.hito.results.indicator.MeasurementSchedule;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -29,9 +30,11 @@ public class Measurements {
             """;
 
     private final JdbcClient jdbc;
+    private final MeasurementSchedule schedule;
 
-    Measurements(JdbcClient jdbc) {
+    Measurements(JdbcClient jdbc, MeasurementSchedule schedule) {
         this.jdbc = jdbc;
+        this.schedule = schedule;
     }
 
     /** Oldest first. */
@@ -92,5 +95,6 @@ public class Measurements {
                         Timestamp.from(it.recordedAt()))
                 .param(it.corrects())
                 .update();
+        schedule.refresh(it.indicator());
     }
 }

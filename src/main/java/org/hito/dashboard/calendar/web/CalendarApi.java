@@ -6,6 +6,7 @@ import java.util.List;
 import org.hito.dashboard.calendar.Dated;
 import org.hito.dashboard.calendar.DaysAhead;
 import org.hito.platform.BadInput;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
@@ -25,6 +26,7 @@ class CalendarApi {
     /**
      * @param at when it begins, or by when it is done; null where the day is all
      * @param path of its page
+     * @param type the exact kind, such as ACTION or PLEDGE; more values may be added
      */
     record DatedJson(
             Dated.Kind kind,
@@ -33,12 +35,14 @@ class CalendarApi {
             @Nullable Instant until,
             String title,
             String path,
-            boolean over) {}
+            boolean over, String type, boolean overdue) {}
 
     private final DaysAhead days;
+    private final CommunityCalendar calendar;
 
-    CalendarApi(DaysAhead days) {
+    CalendarApi(DaysAhead days, CommunityCalendar calendar) {
         this.days = days;
+        this.calendar = calendar;
     }
 
     /** Day by day, both days included; two years at most. */
@@ -50,7 +54,7 @@ class CalendarApi {
             throw new BadInput("problem.calendar-too-long", YEARS);
         }
         List<DatedJson> found = days.between(from, to).stream()
-                .map(it -> new DatedJson(it.kind(), it.day(), it.at(), it.until(), it.title(), it.path(), it.over()))
+                .map(it -> new DatedJson(it.kind(), it.day(), it.at(), it.until(), it.title(), it.path(), it.over(), it.type(), it.overdue(calendar.today())))
                 .toList();
         return new PageOf<>(found, null);
     }

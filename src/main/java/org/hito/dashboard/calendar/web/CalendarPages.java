@@ -31,6 +31,9 @@ class CalendarPages {
     /** Ours: how much of a day stands on one page. */
     private static final int OF_DAY = 200;
 
+    /** Overdue items above the current month, until the user asks for all. */
+    private static final int OVERDUE = 15;
+
     private final DaysAhead days;
     private final CalendarAddresses addresses;
     private final CommunityCalendar calendar;
@@ -53,6 +56,7 @@ class CalendarPages {
             @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate day,
             @RequestParam(defaultValue = "false") boolean list,
             @RequestParam(defaultValue = "0") int after,
+            @RequestParam(defaultValue = "false") boolean allOverdue,
             Locale language,
             Model model) {
         YearMonth shown = day != null ? YearMonth.from(day) : month == null ? YearMonth.from(calendar.today()) : month;
@@ -73,6 +77,14 @@ class CalendarPages {
                         workingDays::isWorkingDay,
                         language));
         model.addAttribute("list", list || day != null);
+        int overdueLimit = allOverdue ? OF_DAY : OVERDUE;
+        List<Dated> overdue = day == null && shown.equals(YearMonth.from(calendar.today()))
+                ? days.overdueBefore(shown.atDay(1), overdueLimit + 1)
+                : List.of();
+        model.addAttribute("overdue", overdue.stream().limit(overdueLimit).toList());
+        model.addAttribute("moreOverdue", overdue.size() > overdueLimit);
+        model.addAttribute("allOverdue", allOverdue);
+        model.addAttribute("today", calendar.today());
         model.addAttribute("most", most);
         model.addAttribute("next", day != null && found.size() > seen + most ? String.valueOf(seen + most) : null);
         model.addAttribute("since", addresses.since().orElse(null));

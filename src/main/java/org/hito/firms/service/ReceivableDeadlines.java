@@ -1,0 +1,34 @@
+package org.hito.firms.service;
+
+import org.hito.workflow.deadline.DeadlineSource;
+import org.springframework.stereotype.Component;
+
+/** Services that a firm still has to pay for. */
+@Component
+class ReceivableDeadlines implements DeadlineSource {
+
+    @Override
+    public String kind() {
+        return "PAYMENT";
+    }
+
+    @Override
+    public String rows() {
+        return """
+                SELECT p.delivery AS id, p.due AS day, p.initiative, '/charges/' || p.delivery AS path,
+                  (SELECT o.name || ': ' || s.name FROM service_delivery c JOIN cluster_service s ON s.id = c.service
+                   JOIN organisation_view o ON o.id = c.organisation WHERE c.id = p.delivery) AS title
+                FROM service_charge_due p
+                """;
+    }
+
+    @Override
+    public String readers() {
+        return TEAM_AND_AUDITORS;
+    }
+
+    @Override
+    public String owners() {
+        return DIRECTOR_AND_PROFESSIONAL;
+    }
+}

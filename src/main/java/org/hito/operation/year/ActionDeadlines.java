@@ -1,0 +1,47 @@
+package org.hito.operation.year;
+
+import java.util.List;
+import org.hito.workflow.deadline.Deadline;
+import org.hito.workflow.deadline.DeadlineSource;
+import org.springframework.stereotype.Component;
+
+/** Unfinished actions of a running annual plan. Those who report on an action get its page, and other readers get the plan. */
+@Component
+class ActionDeadlines implements DeadlineSource {
+
+    private final ReadableYearDeadlines readable;
+
+    ActionDeadlines(ReadableYearDeadlines readable) {
+        this.readable = readable;
+    }
+
+    @Override
+    public String kind() {
+        return "ACTION";
+    }
+
+    @Override
+    public String rows() {
+        return """
+                SELECT a.id, a.ends_on AS day, a.name AS title, d.initiative,
+                  '/initiatives/' || d.initiative || '/years/' || d.year || CASE WHEN %s THEN '/actions/' || a.id ELSE '' END AS path
+                FROM operation_action a JOIN operation_year d ON d.id = a.year
+                WHERE a.status <> 'DONE' AND d.status = 'APPROVED'
+                """.formatted(owners());
+    }
+
+    @Override
+    public String readers() {
+        return READERS;
+    }
+
+    @Override
+    public String owners() {
+        return DIRECTOR_AND_PROFESSIONAL;
+    }
+
+    @Override
+    public List<Deadline> readable(List<Deadline> found) {
+        return readable.of(found);
+    }
+}

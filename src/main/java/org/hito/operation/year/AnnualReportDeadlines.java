@@ -1,0 +1,66 @@
+package org.hito.operation.year;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.deadline.Deadline;
+import org.hito.workflow.deadline.DeadlineSource;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+import org.springframework.stereotype.Component;
+
+/** The report of a running year. After the last quarterly report, tasks carry this date for those who write it. */
+@Component
+class AnnualReportDeadlines implements DeadlineSource {
+
+    /** The due dates depend on holidays, so they are computed here for the years that may still be running. */
+    private static final int YEARS_BACK = 5;
+
+    private final YearDays days;
+    private final CommunityCalendar calendar;
+    private final ReadableYearDeadlines readable;
+
+    AnnualReportDeadlines(YearDays days, CommunityCalendar calendar, ReadableYearDeadlines readable) {
+        this.days = days;
+        this.calendar = calendar;
+        this.readable = readable;
+    }
+
+    @Override
+    public String kind() {
+        return "ANNUAL_REPORT";
+    }
+
+    @Override
+    public String rows() {
+        return """
+                SELECT y.id, due.day, y.year::text AS title, y.initiative, '/initiatives/' || y.initiative || '/years/' || y.year AS path,
+                  y.first_quarter + y.reported > 4 AS has_task
+                FROM unnest(:reportYears::int[], :reportDays::date[]) AS due (year, day)
+                JOIN operation_year y ON y.year = due.year AND y.status = 'APPROVED'
+                """;
+    }
+
+    @Override
+    public String readers() {
+        return READERS + " AND NOT (d.has_task AND " + DIRECTOR_AND_PROFESSIONAL + ")";
+    }
+
+    @Override
+    public String owners() {
+        return "NOT d.has_task AND " + DIRECTOR;
+    }
+
+    @Override
+    public StatementSpec bind(StatementSpec statement) {
+        int now = calendar.today().getYear();
+        int[] years = IntStream.rangeClosed(now - YEARS_BACK, now + 1).toArray();
+        return statement
+                .param("reportYears", years)
+                .param("reportDays", IntStream.of(years).mapToObj(it -> days.reportDay(it).toString()).toArray(String[]::new));
+    }
+
+    @Override
+    public List<Deadline> readable(List<Deadline> found) {
+        return readable.of(found);
+    }
+}

@@ -1,0 +1,36 @@
+package org.hito.operation.year;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.council.round.ClosedPapers;
+import org.hito.council.round.RoundAccess;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.platform.CurrentActor;
+import org.hito.workflow.deadline.Deadline;
+import org.springframework.stereotype.Component;
+
+/** Hides the due dates of an annual plan from council members who are recused from its initiative, as {@link VisibleYears} does. */
+@Component
+class ReadableYearDeadlines {
+
+    private final InitiativeAccess access;
+    private final RoundAccess rounds;
+    private final CurrentActor actor;
+
+    ReadableYearDeadlines(InitiativeAccess access, RoundAccess rounds, CurrentActor actor) {
+        this.access = access;
+        this.rounds = rounds;
+        this.actor = actor;
+    }
+
+    List<Deadline> of(List<Deadline> found) {
+        if (found.stream().allMatch(Deadline::mine) || access.bodiesOf(actor.person()).isEmpty()) {
+            return found;
+        }
+        Map<UUID, ClosedPapers> closed = rounds.papersClosed(found.stream().map(Deadline::initiative).distinct().toList());
+        return found.stream()
+                .filter(it -> it.mine() || !closed.getOrDefault(it.initiative(), ClosedPapers.NONE).all())
+                .toList();
+    }
+}

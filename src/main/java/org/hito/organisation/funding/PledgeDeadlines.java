@@ -1,0 +1,34 @@
+package org.hito.organisation.funding;
+
+import org.hito.workflow.deadline.DeadlineSource;
+import org.springframework.stereotype.Component;
+
+/** Pledges that have a due date and have not been received in full. Pledges to a project are listed only for the team and auditors. */
+@Component
+class PledgeDeadlines implements DeadlineSource {
+
+    @Override
+    public String kind() {
+        return "PLEDGE";
+    }
+
+    @Override
+    public String rows() {
+        return """
+                SELECT p.contribution AS id, p.due AS day, p.initiative, '/contributions/' || p.contribution AS path,
+                  (SELECT concat_ws(': ', o.name, nullif(c.purpose, '')) FROM contribution c JOIN organisation o ON o.id = c.organisation
+                   WHERE c.id = p.contribution) AS title
+                FROM contribution_due p
+                """;
+    }
+
+    @Override
+    public String readers() {
+        return READERS + " AND (" + TEAM_AND_AUDITORS + " OR (SELECT c.project IS NULL FROM contribution c WHERE c.id = d.id))";
+    }
+
+    @Override
+    public String owners() {
+        return DIRECTOR_AND_PROFESSIONAL;
+    }
+}

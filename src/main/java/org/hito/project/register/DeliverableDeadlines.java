@@ -1,0 +1,54 @@
+package org.hito.project.register;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.platform.CurrentActor;
+import org.hito.workflow.deadline.DeadlineSource;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+import org.springframework.stereotype.Component;
+
+/** Open deliverables of projects in execution, for the initiative's team and the project's working group. */
+@Component
+class DeliverableDeadlines implements DeadlineSource {
+
+    private static final String OR_IN_GROUP = " OR :inWorkingGroups AND d.working_group = ANY (CAST((SELECT :workingGroups) AS uuid[]))";
+
+    private final WorkingGroups groups;
+    private final CurrentActor actor;
+
+    DeliverableDeadlines(WorkingGroups groups, CurrentActor actor) {
+        this.groups = groups;
+        this.actor = actor;
+    }
+
+    @Override
+    public String kind() {
+        return "DELIVERABLE";
+    }
+
+    @Override
+    public String rows() {
+        return """
+                SELECT md5(w.project::text || w.position::text)::uuid AS id, w.due_on AS day, w.deliverable || ' · ' || p.name AS title,
+                  p.initiative, '/projects/' || p.id AS path, p.working_group
+                FROM project_deliverable w JOIN project p ON p.id = w.project
+                WHERE w.status = 'IN_PROGRESS' AND p.status = 'ACTIVE' AND p.gate = 'G3'
+                """;
+    }
+
+    @Override
+    public String readers() {
+        return TEAM_AND_AUDITORS + OR_IN_GROUP;
+    }
+
+    @Override
+    public String owners() {
+        return DIRECTOR_AND_PROFESSIONAL + OR_IN_GROUP;
+    }
+
+    @Override
+    public StatementSpec bind(StatementSpec statement) {
+        List<UUID> mine = groups.groupsOf(actor.person());
+        return statement.param("inWorkingGroups", !mine.isEmpty()).param("workingGroups", mine.toArray(UUID[]::new));
+    }
+}

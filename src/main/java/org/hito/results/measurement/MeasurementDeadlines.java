@@ -1,0 +1,33 @@
+package org.hito.results.measurement;
+
+import org.hito.workflow.deadline.DeadlineSource;
+import org.springframework.stereotype.Component;
+
+/** The next measurement of each indicator. Once it is late, a task replaces it for those who record it. */
+@Component
+class MeasurementDeadlines implements DeadlineSource {
+
+    @Override
+    public String kind() {
+        return "MEASUREMENT";
+    }
+
+    @Override
+    public String rows() {
+        return """
+                SELECT n.indicator AS id, n.due AS day, r.name AS title, r.initiative, '/indicators/' || r.id AS path, r.responsible,
+                  EXISTS (SELECT 1 FROM results_late_measurement l WHERE l.indicator = n.indicator) AS has_task
+                FROM results_next_measurement n JOIN results_indicator r ON r.id = n.indicator
+                """;
+    }
+
+    @Override
+    public String readers() {
+        return READERS + " AND i.status = 'OPERATING' AND NOT (d.has_task AND " + DIRECTOR_AND_PROFESSIONAL + ")";
+    }
+
+    @Override
+    public String owners() {
+        return "d.responsible = :person AND i.status = 'OPERATING' AND NOT d.has_task AND " + TEAM;
+    }
+}

@@ -1,0 +1,23 @@
+package org.hito.workflow.deadline;
+
+import java.time.LocalDate;
+import java.util.UUID;
+import org.hito.platform.Cursor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An open record with a due date.
+ *
+ * @param kind the {@link DeadlineSource#kind} that declares it
+ * @param path a page about it that the current user may open
+ * @param mine whether it is pending work of the current user
+ */
+public record Deadline(
+        String kind, UUID id, LocalDate day, String title, String path,
+        @Nullable UUID initiative, @Nullable String initiativeName, boolean mine, boolean overdue) {
+
+    /** The position after this deadline in a list. */
+    public Cursor cursor() {
+        return Cursor.of(day, id);
+    }
+}

@@ -1,0 +1,116 @@
+package org.hito.workflow.deadline;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Cursor;
+import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+import org.springframework.stereotype.Component;
+
+/** Reads the due dates of all {@link DeadlineSource sources} for the current user, in one statement. */
+@Component
+public class Deadlines {
+
+    private static final Rows<Deadline> ROW = Rows.of(Deadline.class);
+
+    private static final String OF_SOURCE =
+            """
+            (SELECT '%s' AS kind, d.id, d.day, d.title COLLATE "default" AS title, d.path, d.initiative, i.name AS initiative_name,
+               (%s) IS TRUE AS mine, %s AS overdue
+             FROM (%s) d LEFT JOIN initiative_view i ON i.id = d.initiative
+             WHERE (i.status IN ('ON_HOLD', 'CLOSED')) IS NOT TRUE AND %s
+             ORDER BY d.day, d.id LIMIT :most)
+            """;
+
+    private static final String EARLIEST = "SELECT * FROM (%s) found ORDER BY day, id LIMIT :most";
+
+    private static final String IN_SPANS =
+            "SELECT found.* FROM unnest(:firsts::date[], :lasts::date[]) AS span (first, last) CROSS JOIN LATERAL (%s) found"
+                    .formatted(EARLIEST);
+
+    /** Null components do not restrict the list. */
+    public record Filter(@Nullable String kind, @Nullable UUID initiative, @Nullable LocalDate until) {}
+
+    private final List<DeadlineSource> sources;
+    private final JdbcClient jdbc;
+    private final InitiativeAccess access;
+    private final CommunityCalendar calendar;
+
+    Deadlines(List<DeadlineSource> sources, JdbcClient jdbc, InitiativeAccess access, CommunityCalendar calendar) {
+        this.sources = sources;
+        this.jdbc = jdbc;
+        this.access = access;
+        this.calendar = calendar;
+    }
+
+    /** The kinds that can be somebody's pending work. */
+    public List<String> pendingKinds() {
+        return owned().map(DeadlineSource::kind).sorted().toList();
+    }
+
+    /** The current user's pending work, the earliest first. */
+    public List<Deadline> pending(Filter filter, @Nullable String after, int limit) {
+        List<DeadlineSource> chosen = owned().filter(it -> filter.kind() == null || it.kind().equals(filter.kind())).toList();
+        if (chosen.isEmpty()) {
+            return List.of();
+        }
+        Cursor cursor = Cursor.parse(after, 2);
+        String conditions = (filter.initiative() == null ? "" : " AND d.initiative = :initiative")
+                + (filter.until() == null ? "" : " AND d.day <= :until")
+                + (cursor == null ? "" : " AND (d.day, d.id) > (:afterDay, :afterId)");
+        return statement(EARLIEST, chosen, it -> select(it, "true", "(" + it.owners() + ")" + conditions + (it.expires() ? " AND d.day >= :today" : "")), limit)
+                .param("initiative", filter.initiative())
+                .param("until", filter.until())
+                .param("afterDay", cursor == null ? null : cursor.day(0))
+                .param("afterId", cursor == null ? null : cursor.id(1))
+                .query(ROW)
+                .list();
+    }
+
+    /** The first {@code limit} readable deadlines of each span of days. Both ends of a span are included. */
+    public List<Deadline> within(List<LocalDate> firsts, List<LocalDate> lasts, int limit) {
+        return readable(statement(IN_SPANS, sources, it -> selectReadable(it, "d.day BETWEEN span.first AND span.last"), limit)
+                .param("firsts", firsts.stream().map(LocalDate::toString).toArray(String[]::new))
+                .param("lasts", lasts.stream().map(LocalDate::toString).toArray(String[]::new)));
+    }
+
+    /** The oldest readable deadlines that were missed on or before a past day. */
+    public List<Deadline> overdue(LocalDate until, int limit) {
+        List<DeadlineSource> chosen = sources.stream().filter(it -> !it.expires()).toList();
+        return readable(statement(EARLIEST, chosen, it -> selectReadable(it, "d.day <= :until"), limit).param("until", until));
+    }
+
+    private Stream<DeadlineSource> owned() {
+        return sources.stream().filter(it -> !it.owners().equals(DeadlineSource.NOBODY));
+    }
+
+    private static String selectReadable(DeadlineSource source, String days) {
+        return select(source, source.owners(), "(" + source.readers() + ") AND " + days);
+    }
+
+    private static String select(DeadlineSource source, String mine, String where) {
+        return OF_SOURCE.formatted(source.kind(), mine, source.expires() ? "false" : "d.day < :today", source.rows(), where);
+    }
+
+    private StatementSpec statement(String outer, List<DeadlineSource> chosen, Function<DeadlineSource, String> select, int limit) {
+        StatementSpec statement = jdbc.sql(outer.formatted(chosen.stream().map(select).collect(Collectors.joining(" UNION ALL "))));
+        for (DeadlineSource source : chosen) {
+            statement = source.bind(statement);
+        }
+        return access.bind(statement).param("today", calendar.today()).param("most", limit);
+    }
+
+    private List<Deadline> readable(StatementSpec statement) {
+        Map<String, List<Deadline>> byKind = statement.query(ROW).list().stream().collect(Collectors.groupingBy(Deadline::kind));
+        return sources.stream().flatMap(it -> it.readable(byKind.getOrDefault(it.kind(), List.of())).stream()).toList();
+    }
+}

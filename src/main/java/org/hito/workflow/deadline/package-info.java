@@ -1,0 +1,7 @@
+/** Due dates that no process task carries. Features declare them, and the calendar and the task list read them. */
+@NamedInterface("deadline")
+@NullMarked
+package org.hito.workflow.deadline;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.NamedInterface;
