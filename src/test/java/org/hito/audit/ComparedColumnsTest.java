@@ -30,6 +30,8 @@ class ComparedColumnsTest {
             business_answer | need project encounter
             business_market_step | organisation person
             contribution_movement | contribution kind told_by
+            inbox_comment | subject_kind subject subject_title text author
+            inbox_todo | title details assignee due done created_by
             council_agreed_task | minutes body point ordinal text person name asked due agreed_at status told settled_by settled_at
             council_ballot | withdrawn_at chosen
             council_chair | seat round
@@ -107,6 +109,7 @@ class ComparedColumnsTest {
             inbox_task | * | who has a step, and for when it is planned
             initiative | demo version search_text | what is searched
             initiative_direction | * | who directed before
+            inbox_comment | mentioned at | who was notified, and the order
             initiative_plan_change | day_before at | the day that the change before it or the first plan told
             initiative_settled | * | what became of open matters at the end
             operation_action operation_action_link | * | actions of a year

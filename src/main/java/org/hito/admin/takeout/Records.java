@@ -24,7 +24,7 @@ class Records {
                 WHERE k.conrelid = c.oid AND k.contype = 'f' AND k.conkey = ARRAY[a.attnum] LIMIT 1)) ORDER BY a.attnum) AS columns
             FROM pg_class c JOIN pg_attribute a ON a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped
             WHERE c.relnamespace = current_schema()::regnamespace AND c.relkind = 'r' AND c.relname !~ '^act_'
-              AND (c.relname IN ('person', 'actor_contact', 'actor_contact_value')
+              AND (c.relname IN ('person', 'actor_contact', 'actor_contact_value', 'inbox_saved_filter')
                 OR EXISTS (SELECT 1 FROM pg_class p WHERE p.relname = c.relname AND p.relnamespace = 'hito_past'::regnamespace))
               AND c.relname <> 'audit_entry'
               AND a.atttypid <> 'bytea'::regtype AND a.attname !~ '(password|secret|token|row_since)'

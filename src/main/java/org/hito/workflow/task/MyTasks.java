@@ -63,6 +63,11 @@ public class MyTasks implements InboxCount {
             Instant created,
             @Nullable Instant due) {
 
+        /** The position after this task in {@link MyTasks#page}. */
+        public Cursor cursor() {
+            return Cursor.of(due == null ? TaskTable.NO_DUE : due, id);
+        }
+
         /** What it is about, in one line: wherever tasks are listed, this stands below their name. */
         public String about() {
             return new Thing(subject, project, initiative).said();

@@ -42,6 +42,7 @@ class KeptTablesTest {
             "inbox_draft",
             "inbox_notice",
             "inbox_notice_dismissed",
+            "inbox_saved_filter",
             "inbox_start_draft",
             "invitation",
             "invitation_list",

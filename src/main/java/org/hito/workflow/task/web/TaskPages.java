@@ -11,13 +11,10 @@ import org.hito.form.FieldError;
 import org.hito.form.FormBody;
 import org.hito.form.FormData;
 import org.hito.form.FormInvalid;
-import org.hito.platform.PageLimit;
 import org.hito.platform.ProblemException;
-import org.hito.workflow.task.Awaited;
 import org.hito.workflow.task.CompleteTask;
 import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.MyTasks;
-import org.hito.workflow.task.Notices;
 import org.hito.workflow.task.TaskBrowserForm;
 import org.hito.workflow.task.TaskConfirmations;
 import org.hito.workflow.task.TaskForms.Handed;
@@ -38,52 +35,29 @@ import org.springframework.web.multipart.MultipartFile;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Inbox and task as pages; they work without script. */
+/** The page of a task; it works without script. */
 @Controller
 class TaskPages {
 
-    private static final int NOTICES = 20;
-
-    private final MyTasks tasks;
     private final TaskPage taskPage;
     private final HandleTask handle;
     private final CompleteTask complete;
     private final WhatFollows follows;
-    private final Notices notices;
-    private final Awaited awaited;
     private final TaskBrowserForm browser;
     private final TaskConfirmations confirmations;
 
     TaskPages(
-            MyTasks tasks,
             TaskPage taskPage,
             HandleTask handle,
             CompleteTask complete,
             WhatFollows follows,
-            Notices notices,
-            Awaited awaited,
             TaskBrowserForm browser, TaskConfirmations confirmations) {
-        this.tasks = tasks;
         this.taskPage = taskPage;
         this.handle = handle;
         this.complete = complete;
         this.follows = follows;
-        this.notices = notices;
-        this.awaited = awaited;
         this.browser = browser;
         this.confirmations = confirmations;
-    }
-
-    @GetMapping("/inbox")
-    String inbox(
-            @RequestParam(required = false) @Nullable String scope,
-            @RequestParam(required = false) @Nullable String after,
-            Model model) {
-        model.addAttribute("scope", scope == null ? "" : scope);
-        model.addAttribute("tasks", tasks.page(null, MyTasks.Scope.of(scope), after, PageLimit.DEFAULT));
-        model.addAttribute("notices", notices.mine(NOTICES));
-        model.addAttribute("awaited", awaited.mine());
-        return "inbox/inbox";
     }
 
     @GetMapping("/tasks/{id}")

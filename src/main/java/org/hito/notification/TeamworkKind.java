@@ -1,0 +1,58 @@
+package org.hito.notification;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.initiative.Team;
+import org.hito.workflow.teamwork.ColleaguesAddressed;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+/** To-dos and mentions. Somebody who leaves the team before the mail is written does not get it. */
+@Component
+class TeamworkKind implements NoticeKind {
+
+    private final Outbox outbox;
+    private final Team team;
+
+    TeamworkKind(Outbox outbox, Team team) {
+        this.outbox = outbox;
+        this.team = team;
+    }
+
+    @Override
+    public String name() {
+        return "TEAMWORK";
+    }
+
+    @Override
+    public int order() {
+        return 95;
+    }
+
+    @EventListener
+    void on(ColleaguesAddressed event) {
+        outbox.put(this, UUID.randomUUID().toString(), Map.of(
+                "event", event.event(),
+                "initiative", event.initiative().toString(),
+                "to", event.recipients().stream().map(UUID::toString).collect(Collectors.joining(",")),
+                "sender", event.sender(),
+                "title", event.title(),
+                "path", event.path()));
+    }
+
+    @Override
+    public Optional<News> news(Occasion occasion) {
+        UUID initiative = UUID.fromString(occasion.fact("initiative"));
+        Set<UUID> readers = Stream.of(occasion.fact("to").split(","))
+                .map(UUID::fromString)
+                .filter(it -> team.has(initiative, it))
+                .collect(Collectors.toSet());
+        return Optional.of(News.of(readers, "notification." + occasion.fact("event"), occasion.fact("path"))
+                .with("sender", occasion.fact("sender"))
+                .with("title", occasion.fact("title")));
+    }
+}

@@ -1,0 +1,5 @@
+/** A person's pending work: process tasks and due dates in one list, with filters and saved views. */
+@NullMarked
+package org.hito.workflow.inbox;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,76 @@
+package org.hito.workflow.teamwork;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.Team;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
+import org.hito.workflow.task.Notices;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.stereotype.Component;
+
+/** The team of an initiative, as the people who can get a to-do or be mentioned. */
+@Component
+public class Colleagues {
+
+    private final Team team;
+    private final Initiatives initiatives;
+    private final People people;
+    private final Notices notices;
+    private final ApplicationEventPublisher events;
+
+    Colleagues(Team team, Initiatives initiatives, People people, Notices notices, ApplicationEventPublisher events) {
+        this.team = team;
+        this.initiatives = initiatives;
+        this.people = people;
+        this.notices = notices;
+        this.events = events;
+    }
+
+    /** Members who can sign in, by name. The current user is included. */
+    public List<PersonView> of(UUID initiative) {
+        return people.all(team.of(initiative).stream().map(Team.Member::person).toList()).values().stream()
+                .filter(PersonView::enabled)
+                .sorted(Comparator.comparing(PersonView::displayName))
+                .toList();
+    }
+
+    boolean mayRead(UUID initiative) {
+        PersonView person = people.current();
+        return person.has(Role.AUDITOR) || team.has(initiative, person.id());
+    }
+
+    /** Every team member may write, unless the initiative is on hold or closed. */
+    Permission permission(UUID initiative) {
+        return Permission.granted()
+                .unless(!team.has(initiative, people.current().id()), () -> new NotAllowed("problem.teamwork-only-team"))
+                .and(initiatives.status(initiative).work());
+    }
+
+    /** Notifies those of the people who belong to the team, except the current user. */
+    void send(String event, UUID initiative, Collection<UUID> to, String title, String path) {
+        PersonView sender = people.current();
+        Set<UUID> recipients = team.of(initiative).stream()
+                .map(Team.Member::person)
+                .filter(it -> to.contains(it) && !it.equals(sender.id()))
+                .collect(Collectors.toSet());
+        if (recipients.isEmpty()) {
+            return;
+        }
+        notices.put(
+                recipients.stream().map(it -> Notices.key("person", it)).toList(),
+                event,
+                Map.of("sender", sender.displayName(), "title", title, "path", path),
+                initiative);
+        events.publishEvent(new ColleaguesAddressed(event, initiative, recipients, sender.displayName(), title, path));
+    }
+}

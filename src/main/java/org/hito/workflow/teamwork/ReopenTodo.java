@@ -1,0 +1,42 @@
+package org.hito.workflow.teamwork;
+
+import java.util.Set;
+import org.hito.audit.Trail;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.task.Notices;
+
+/** Returns a completed to-do to its assignee. */
+@CommandRoute(name = "reopen-todo", summary = "Reopen a completed to-do", page = "/todos/{id}/reopen", may = "reopen", notice = "todo.reopened", errors = CommandRoute.Errors.ALL)
+public class ReopenTodo implements ButtonCommand<Todo, Todo> {
+
+    private final Todos todos;
+    private final TodoTable table;
+    private final Colleagues colleagues;
+    private final Notices notices;
+    private final Trail trail;
+
+    ReopenTodo(Todos todos, TodoTable table, Colleagues colleagues, Notices notices, Trail trail) {
+        this.todos = todos;
+        this.table = table;
+        this.colleagues = colleagues;
+        this.notices = notices;
+        this.trail = trail;
+    }
+
+    @Override
+    public Permission permission(Todo todo) {
+        return todos.permission(todo).unless(!todo.done(), () -> StateMoved.slip("problem.todo-open"));
+    }
+
+    @Override
+    public Todo execute(Todo before) {
+        Todo todo = table.setDone(before.id(), false);
+        trail.record(TeamworkRecords.TODOS.entry(TeamworkRecords.REOPENED, todo));
+        notices.withdraw(todo.path());
+        colleagues.send("todo.assigned", todo.initiative(), Set.of(todo.assignee()), todo.title(), todo.path());
+        return todo;
+    }
+}

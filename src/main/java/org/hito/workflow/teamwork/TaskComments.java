@@ -1,0 +1,33 @@
+package org.hito.workflow.teamwork;
+
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.platform.NotFound;
+import org.hito.workflow.task.MyTasks;
+import org.springframework.stereotype.Component;
+
+/** Lets a team member start a conversation about a task that they may open. Colleagues then see only the name of its step. */
+@Component
+class TaskComments implements Commentable {
+
+    private final MyTasks tasks;
+
+    TaskComments(MyTasks tasks) {
+        this.tasks = tasks;
+    }
+
+    @Override
+    public String kind() {
+        return "tasks";
+    }
+
+    @Override
+    public Optional<CommentSubject> find(UUID id) {
+        try {
+            MyTasks.TaskView task = tasks.view(id.toString());
+            return Optional.ofNullable(task.initiative()).map(it -> new CommentSubject(kind(), id, it.id(), task.name(), "/tasks/" + id));
+        } catch (NotFound notMine) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package org.hito.workflow.teamwork;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.initiative.RecordAccess;
+import org.hito.platform.Ids;
+import org.hito.platform.NotFound;
+import org.hito.platform.PageOf;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Reads comments for the team of an initiative and for auditors. For anybody else a conversation does not exist. */
+@Component("teamComments")
+public class TeamComments implements SubjectLoader<CommentSubject> {
+
+    private static final String NOT_FOUND = "problem.conversation-not-found";
+    private static final int LATEST = 3;
+
+    /** The comments on the page of their subject. */
+    public record Preview(List<TeamComment> comments, String thread, boolean mayComment) {}
+
+    private final List<Commentable> kinds;
+    private final TeamCommentTable table;
+    private final Colleagues colleagues;
+    private final RecordAccess access;
+
+    TeamComments(List<Commentable> kinds, TeamCommentTable table, Colleagues colleagues, RecordAccess access) {
+        this.kinds = kinds;
+        this.table = table;
+        this.colleagues = colleagues;
+        this.access = access;
+    }
+
+    public CommentSubject subject(String kind, String id) {
+        UUID key = Ids.of(id, NOT_FOUND);
+        return kinds.stream()
+                .filter(it -> it.kind().equals(kind))
+                .findFirst()
+                .flatMap(it -> it.find(key))
+                .or(() -> fromComments(kind, key))
+                .filter(it -> colleagues.mayRead(it.initiative()))
+                .orElseThrow(() -> new NotFound(NOT_FOUND));
+    }
+
+    private Optional<CommentSubject> fromComments(String kind, UUID id) {
+        return table.about(id, null, 1).items().stream()
+                .filter(it -> it.subjectKind().equals(kind))
+                .map(it -> new CommentSubject(kind, id, it.initiative(), it.subjectTitle(), null))
+                .findFirst();
+    }
+
+    public PageOf<TeamComment> about(CommentSubject subject, @Nullable String after, int limit) {
+        return table.about(subject.id(), after, limit);
+    }
+
+    public PageOf<TeamComment> in(UUID initiative, @Nullable String after, int limit) {
+        access.requireRead(TeamworkRecords.COMMENTS, initiative);
+        return table.in(initiative, after, limit);
+    }
+
+    /** For the template of a record that has already been loaded. Null if there is nothing to read or to do. */
+    public @Nullable Preview preview(String kind, UUID id, @Nullable UUID initiative) {
+        if (initiative == null || !colleagues.mayRead(initiative)) {
+            return null;
+        }
+        List<TeamComment> latest = table.about(id, null, LATEST).items();
+        boolean mayComment = colleagues.permission(initiative).isGranted();
+        return latest.isEmpty() && !mayComment ? null : new Preview(latest, CommentSubject.thread(kind, id), mayComment);
+    }
+
+    @Override
+    public CommentSubject find(Target target) {
+        return subject(target.text("kind"), target.text("id"));
+    }
+
+    @Override
+    public String page(CommentSubject subject) {
+        return subject.thread();
+    }
+}

@@ -1,0 +1,29 @@
+package org.hito.workflow.teamwork;
+
+import org.hito.workflow.deadline.DeadlineSource;
+import org.springframework.stereotype.Component;
+
+/** Open to-dos. */
+@Component
+class TodoDeadlines implements DeadlineSource {
+
+    @Override
+    public String kind() {
+        return "TODO";
+    }
+
+    @Override
+    public String rows() {
+        return "SELECT id, due AS day, title, initiative, '/todos/' || id AS path, assignee FROM inbox_todo WHERE NOT done";
+    }
+
+    @Override
+    public String readers() {
+        return TEAM_AND_AUDITORS;
+    }
+
+    @Override
+    public String owners() {
+        return "d.assignee = :person AND " + TEAM;
+    }
+}

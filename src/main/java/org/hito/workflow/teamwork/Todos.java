@@ -1,0 +1,105 @@
+package org.hito.workflow.teamwork;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.form.FormOption;
+import org.hito.initiative.RecordAccess;
+import org.hito.initiative.Team;
+import org.hito.initiative.TeamRole;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.Ids;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.NotFound;
+import org.hito.platform.PageOf;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.platform.past.Past;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Reads to-dos for the current user, and says who may change them. */
+@Component
+public class Todos implements SubjectLoader<Todo> {
+
+    private static final String NOT_FOUND = "problem.todo-not-found";
+
+    private final TodoTable table;
+    private final Colleagues colleagues;
+    private final RecordAccess access;
+    private final Team team;
+    private final CurrentActor actor;
+    private final Past past;
+
+    Todos(TodoTable table, Colleagues colleagues, RecordAccess access, Team team, CurrentActor actor, Past past) {
+        this.table = table;
+        this.colleagues = colleagues;
+        this.access = access;
+        this.team = team;
+        this.actor = actor;
+        this.past = past;
+    }
+
+    public Todo get(String id) {
+        UUID key = Ids.of(id, NOT_FOUND);
+        return past.there("inbox_todo", key, () -> table.find(key)
+                .filter(it -> colleagues.mayRead(it.initiative()))
+                .orElseThrow(() -> new NotFound(NOT_FOUND)));
+    }
+
+    /** The open or the completed to-dos of an initiative, by due date. */
+    public PageOf<Todo> of(UUID initiative, boolean done, @Nullable String after, int limit) {
+        access.requireRead(TeamworkRecords.TODOS, initiative);
+        return table.of(initiative, done, after, limit);
+    }
+
+    /** The open to-dos that the current user has created, by due date. */
+    public PageOf<Todo> createdByMe(@Nullable String after, int limit) {
+        return table.openCreatedBy(actor.person(), after, limit);
+    }
+
+    /** The assignee, the creator and the director may change a to-do. */
+    Permission permission(Todo todo) {
+        UUID me = actor.person();
+        boolean involved = me.equals(todo.assignee())
+                || me.equals(todo.createdBy())
+                || team.of(todo.initiative()).contains(new Team.Member(todo.initiative(), me, TeamRole.DIRECTOR));
+        return colleagues.permission(todo.initiative()).unless(!involved, () -> new NotAllowed("problem.todo-not-yours"));
+    }
+
+    Permission permissionWhileOpen(Todo todo) {
+        return permission(todo).unless(todo.done(), () -> StateMoved.slip("problem.todo-done"));
+    }
+
+    Map<String, List<FormOption>> formOptions(UUID initiative) {
+        return Map.of("colleagues", colleagues.of(initiative).stream().map(it -> new FormOption(it.id().toString(), it.displayName())).toList());
+    }
+
+    @Override
+    public Todo find(Target target) {
+        return get(target.text("id"));
+    }
+
+    @Override
+    public Todo lock(Target target) {
+        table.lock(target.id(NOT_FOUND));
+        return find(target);
+    }
+
+    @Override
+    public String page(Todo todo) {
+        return todo.path();
+    }
+
+    @Override
+    public String title(Todo todo) {
+        return todo.title();
+    }
+
+    @Override
+    public UUID initiative(Todo todo) {
+        return todo.initiative();
+    }
+}
