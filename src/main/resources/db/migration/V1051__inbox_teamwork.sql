@@ -13,6 +13,7 @@ CREATE INDEX inbox_todo_assignee ON inbox_todo (assignee, due, id) WHERE NOT don
 CREATE INDEX inbox_todo_created_by ON inbox_todo (created_by, due, id) WHERE NOT done;
 CREATE INDEX inbox_todo_deadline ON inbox_todo (due, id) WHERE NOT done;
 SELECT keep_past('inbox_todo');
+CREATE INDEX inbox_todo_search ON inbox_todo USING gin (searchable_text(title || ' ' || details) gin_trgm_ops) WITH (fastupdate = off);
 
 CREATE TABLE inbox_comment (
   id            uuid PRIMARY KEY,
@@ -28,6 +29,7 @@ CREATE TABLE inbox_comment (
 CREATE INDEX inbox_comment_subject ON inbox_comment (subject, at, id);
 CREATE INDEX inbox_comment_initiative ON inbox_comment (initiative, at, id);
 SELECT keep_past('inbox_comment');
+CREATE INDEX inbox_comment_search ON inbox_comment USING gin (searchable_text(text) gin_trgm_ops) WITH (fastupdate = off);
 
 -- The cascade also deletes these rows when their person is erased.
 CREATE TABLE inbox_saved_filter (

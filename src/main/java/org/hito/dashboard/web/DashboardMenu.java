@@ -15,7 +15,7 @@ class DashboardMenu {
 
     @Bean
     MenuEntry homeMenuEntry() {
-        return MenuEntry.of(MenuSection.HOME, 10, "MenuSection.HOME", "/").including("/inbox", "/tasks");
+        return MenuEntry.of(MenuSection.HOME, 10, "MenuSection.HOME", "/").including("/inbox", "/tasks", "/todos");
     }
 
     @Bean

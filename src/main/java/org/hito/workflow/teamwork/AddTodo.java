@@ -4,6 +4,7 @@ import java.util.Set;
 import org.hito.audit.Trail;
 import org.hito.command.CommandRoute;
 import org.hito.initiative.Initiative;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.CommandForm;
@@ -24,13 +25,15 @@ public class AddTodo implements FormCommand<Initiative, Todo> {
     private final Colleagues colleagues;
     private final Trail trail;
     private final CurrentActor actor;
+    private final CommunityCalendar calendar;
 
-    AddTodo(Todos todos, TodoTable table, Colleagues colleagues, Trail trail, CurrentActor actor) {
+    AddTodo(Todos todos, TodoTable table, Colleagues colleagues, Trail trail, CurrentActor actor, CommunityCalendar calendar) {
         this.todos = todos;
         this.table = table;
         this.colleagues = colleagues;
         this.trail = trail;
         this.actor = actor;
+        this.calendar = calendar;
     }
 
     @Override
@@ -45,7 +48,8 @@ public class AddTodo implements FormCommand<Initiative, Todo> {
 
     @Override
     public Todo execute(Initiative initiative, FormInput input) {
-        Todo todo = table.add(initiative.id(), input.validate(AddTodoForm.class), actor.person());
+        AddTodoForm form = input.validate(AddTodoForm.class, answers -> answers.notBefore("due", calendar.today()));
+        Todo todo = table.add(initiative.id(), form, actor.person());
         trail.record(TeamworkRecords.TODOS.entry(TeamworkRecords.ADDED, todo));
         colleagues.send("todo.assigned", todo.initiative(), Set.of(todo.assignee()), todo.title(), todo.path());
         return todo;

@@ -4,6 +4,7 @@ import java.util.List;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.springframework.stereotype.Component;
 
 /** Declares to-dos and comments. */
@@ -21,6 +22,7 @@ class TeamworkRecords implements RecordDeclaration {
             .page("/todos/{id}")
             .listedOn("/initiatives/{id}/todos")
             .titledBy("title")
+            .searchable(Searchable.of("todo", "inbox_todo it", "it.title", "/todos/{it.id}").matching("it.title || ' ' || it.details").dated("it.due"))
             .events(ADDED, EDITED, COMPLETED, REOPENED)
             .identifiedBy("todo", Todo::id)
             .audited("todoTitle", "title", Todo::title)
@@ -33,6 +35,7 @@ class TeamworkRecords implements RecordDeclaration {
     static final RecordType<TeamComment> COMMENTS = RecordType.simple("team-comment", "inbox_comment", TeamComment::initiative)
             .readableBy(ReadRule.TEAM)
             .listedOn("/initiatives/{id}/comments")
+            .searchable(Searchable.of("team-comment", "inbox_comment it", "it.text", "/comments/{it.subject_kind}/{it.subject}").noting("it.subject_title"))
             .events(COMMENTED)
             .identifiedBy("teamComment", TeamComment::id)
             .audited("commentedKind", "subject_kind", TeamComment::subjectKind)

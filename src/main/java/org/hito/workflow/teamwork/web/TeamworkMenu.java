@@ -1,0 +1,21 @@
+package org.hito.workflow.teamwork.web;
+
+import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.SectionPage;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Navigation links to the to-dos and comments of an initiative. */
+@Configuration(proxyBeanMethods = false)
+class TeamworkMenu {
+
+    @Bean
+    SectionPage todosSectionPage() {
+        return SectionPage.of(InitiativeSection.PLAN, 45, "todo.list", "/todos").when(SectionPage.Reader::seesWork);
+    }
+
+    @Bean
+    SectionPage commentsSectionPage() {
+        return SectionPage.of(InitiativeSection.HISTORY, 15, "comment.list", "/comments").when(SectionPage.Reader::seesWork);
+    }
+}

@@ -1,0 +1,113 @@
+package org.hito.journey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.platform.CommunityCalendar;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.web.servlet.MockMvc;
+import tools.jackson.databind.JsonNode;
+
+/** Due dates reach the calendar and the pending work of the right people, once, and leave when they are met. */
+class DeadlinesTest extends ProjectJourney {
+
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @Autowired
+    CommunityCalendar days;
+
+    @Test
+    void overdueActionsAndPledgesAreInTheCalendarTheFeedAndThePendingWork() {
+        String energy = jdbc.queryForObject("SELECT id::text FROM initiative WHERE demo AND name = 'Energía Eléctrica'", String.class);
+        List<JsonNode> overdue = items("director", "/api/inbox?due=OVERDUE&initiative=" + energy).stream()
+                .filter(it -> Set.of("ACTION", "PLEDGE").contains(it.path("type").asString()))
+                .toList();
+        List<String> urls = texts(overdue, "url");
+        String address = client.ask("director", "POST", "/api/calendar/address").must(201).body().path("address").asString();
+        String feed = client.anonymous("GET", address.substring(address.indexOf("/calendar/"))).must(200).raw().body();
+
+        assertThat(texts(overdue, "type")).contains("ACTION", "PLEDGE");
+        assertThat(texts(calendar("director"), "path")).containsOnlyOnceElementsOf(urls);
+        assertThat(page("director", "/calendar?allOverdue=true")).contains(urls);
+        assertThat(page("director", "/inbox?due=OVERDUE&initiative=" + energy)).contains(urls);
+        assertThat(feed.replace("\r\n ", "")).contains(urls);
+    }
+
+    @Test
+    void aPledgeIsPendingUntilAllOfItIsReceived() {
+        Map<String, Object> data = Map.of("initiative", initiative, "contributor", "Fundación " + UUID.randomUUID(), "project", "INITIATIVE",
+                "source", "COOPERATION", "form", "CASH", "amount", 1000, "currency", "COP", "due", days.today().plusDays(10).toString(), "purpose", "Estudios");
+        String pledge = "/contributions/" + post("/api/contributions", data).must(201).body().path("id").asString();
+        String pending = "/api/inbox?type=PLEDGE&initiative=" + initiative;
+        Map<String, Object> half = Map.of("day", today(), "amount", 500, "concept", "Desembolso");
+
+        post("/api" + pledge + "/receipts", half);
+        assertThat(texts(items("director", pending + "&due=MONTH"), "url")).containsExactly(pledge);
+        assertThat(items("director", pending + "&due=WEEK")).isEmpty();
+        assertThat(items("auditor", pending)).isEmpty();
+        assertThat(texts(calendar("council1"), "path")).contains(pledge);
+        assertThat(texts(calendar("advisor9"), "path")).doesNotContain(pledge);
+
+        post("/api" + pledge + "/receipts", half);
+        assertThat(items("director", pending)).isEmpty();
+    }
+
+    @Test
+    void confidentialKindsStayWithTheTeamAndAuditors() {
+        assertThat(texts(calendar("auditor"), "type")).contains("PAYMENT", "DELIVERABLE", "ACTION", "MEASUREMENT");
+        assertThat(texts(calendar("council1"), "type")).contains("ACTION").doesNotContain("PAYMENT", "TODO");
+        assertThat(texts(calendar("admin"), "type")).doesNotContain("PAYMENT", "DELIVERABLE", "ACTION", "MEASUREMENT", "PLEDGE");
+    }
+
+    @Test
+    void eachKindOfEntryOpensForItsReader(@Autowired MockMvc mvc) throws Exception {
+        for (String person : List.of("director", "secretary", "council1", "advisor1")) {
+            Map<String, String> paths = new HashMap<>();
+            calendar(person).forEach(it -> paths.putIfAbsent(it.path("type").asString(), it.path("path").asString()));
+            assertThat(paths).containsKey("ACTION");
+            for (String path : paths.values()) {
+                assertThat(mvc.perform(get(path).with(as.visitor(person))).andReturn().getResponse().getStatus()).as(person + " " + path).isLessThan(400);
+            }
+        }
+    }
+
+    @Test
+    void aMeasurementIsDueOnTheDayThatItsIndicatorShows() {
+        assertThat(calendar("auditor")).filteredOn(it -> it.path("type").asString().equals("MEASUREMENT")).isNotEmpty()
+                .allSatisfy(it -> assertThat(client.get("auditor", "/api" + it.path("path").asString()).must(200).body().findValue("due")).isEqualTo(it.path("day")));
+    }
+
+    @Test
+    void smallPagesOfPendingWorkAddUpToOneLargePage() {
+        List<JsonNode> whole = items("director", "/api/inbox?limit=21");
+        List<JsonNode> paged = new ArrayList<>();
+        String after = "";
+        while (paged.size() < whole.size()) {
+            JsonNode page = client.get("director", "/api/inbox?limit=3&after=" + after).must(200).body();
+            page.path("items").forEach(paged::add);
+            after = page.path("next").asString("");
+        }
+        assertThat(paged).hasSizeGreaterThan(3).isEqualTo(whole);
+    }
+
+    private List<JsonNode> calendar(String person) {
+        return items(person, "/api/calendar?from=" + days.today().minusMonths(14) + "&to=" + days.today().plusMonths(9));
+    }
+
+    private List<JsonNode> items(String person, String path) {
+        return client.get(person, path).must(200).body().path("items").valueStream().toList();
+    }
+
+    private static List<String> texts(List<JsonNode> items, String field) {
+        return items.stream().map(it -> it.path(field).asString()).toList();
+    }
+}
