@@ -27,7 +27,8 @@ class ActionComments implements Commentable {
     public Optional<CommentSubject> find(UUID id) {
         return jdbc.sql(
                         """
-                        SELECT ? AS kind, a.id, y.initiative, a.name AS title, '/initiatives/' || y.initiative || '/years/' || y.year AS path
+                        SELECT ? AS kind, a.id, y.initiative, a.name AS title,
+                          '/initiatives/' || y.initiative || '/years/' || y.year || '#action-' || a.id AS path
                         FROM operation_action a JOIN operation_year y ON y.id = a.year WHERE a.id = ?
                         """)
                 .params(kind(), id).query(Rows.of(CommentSubject.class)).optional();

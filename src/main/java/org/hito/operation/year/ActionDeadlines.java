@@ -24,7 +24,7 @@ class ActionDeadlines implements DeadlineSource {
     public String rows() {
         return """
                 SELECT a.id, a.ends_on AS day, a.name AS title, d.initiative,
-                  '/initiatives/' || d.initiative || '/years/' || d.year || CASE WHEN %s THEN '/actions/' || a.id ELSE '' END AS path
+                  '/initiatives/' || d.initiative || '/years/' || d.year || CASE WHEN %s THEN '/actions/' ELSE '#action-' END || a.id AS path
                 FROM operation_action a JOIN operation_year d ON d.id = a.year
                 WHERE a.status <> 'DONE' AND d.status = 'APPROVED'
                 """.formatted(owners());

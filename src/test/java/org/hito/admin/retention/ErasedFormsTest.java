@@ -20,8 +20,10 @@ import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import org.springframework.test.web.servlet.request.RequestPostProcessor;
 
 /** People are called by shorter forms of their name: those go as well, unless they could mean somebody else. */
 @HitoTest
@@ -55,6 +57,26 @@ class ErasedFormsTest {
 
     private final String barrientos = "Barrientos" + mark;
     private final String cuervo = "Cuérvo" + mark;
+
+    @Test
+    void todosAndCommentsLoseTheNameAndSavedViewsAreDeleted(@Autowired JdbcTemplate jdbc) {
+        String name = "Yolima " + barrientos;
+        UUID person = person(name);
+        CreationScene.Stage stage = scene.registered();
+        RequestPostProcessor director = as.person(stage.director());
+        String initiative = "/api/initiatives/" + stage.initiative();
+        String form = "{\"data\":{\"title\":\"Llamar a %s\",\"assignee\":\"%s\",\"due\":\"2190-01-01\"}}".formatted(name, stage.director());
+        String todo = JsonPath.read(Answer.of(mvc, 201, post(initiative + "/todos").with(director), form), "$.id");
+        Answer.of(mvc, 201, post("/api/comments/todos/" + todo).with(director), "{\"text\":\"Vino " + name + "\"}");
+        Answer.of(mvc, 201, post("/api/inbox/views").with(as.person(person)), "{\"name\":\"Todo\"}");
+
+        erase(person);
+
+        for (String list : List.of("/todos", "/comments", "/history")) {
+            assertThat(Answer.of(mvc, 200, get(initiative + list).with(director))).contains(MARK).doesNotContain(barrientos);
+        }
+        assertThat(jdbc.queryForList("SELECT id FROM inbox_saved_filter WHERE person = ?", person)).isEmpty();
+    }
 
     @Test
     void a_finding_loses_the_shorter_forms_too() {

@@ -9,7 +9,9 @@ import org.hito.initiative.InitiativeChoices;
 import org.hito.initiative.Team;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.PageLimit;
+import org.hito.platform.web.ListExport;
 import org.hito.workflow.inbox.InboxFilter;
+import org.hito.workflow.inbox.PendingItem;
 import org.hito.workflow.inbox.PendingWork;
 import org.hito.workflow.inbox.SavedView;
 import org.hito.workflow.inbox.SavedViews;
@@ -66,6 +68,12 @@ class InboxPage {
         model.addAttribute("pending", work.page(filter, after, PageLimit.DEFAULT));
         model.addAttribute("notices", filtered ? List.of() : notices.mine(NOTICES));
         model.addAttribute("awaited", filtered ? List.of() : awaited.mine());
+        ListExport.offer(model, "tasks", next -> work.page(filter, next, PageLimit.MAX))
+                .column("title", PendingItem::title)
+                .column("pending-type", it -> ListExport.text("deadline.kind." + it.type()))
+                .column("description", PendingItem::about)
+                .column("due", PendingItem::due)
+                .column("overdue", PendingItem::overdue);
         return "inbox/inbox";
     }
 }

@@ -13,6 +13,7 @@ import org.hito.platform.CurrentActor;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.ReadOnce;
+import org.hito.platform.web.ListExport;
 import org.hito.workflow.teamwork.AddComment;
 import org.hito.workflow.teamwork.Colleagues;
 import org.hito.workflow.teamwork.CommentSubject;
@@ -51,6 +52,11 @@ class TeamCommentPages {
         UUID initiative = Ids.ofInitiative(id);
         model.addAttribute("comments", comments.in(initiative, after, PageLimit.DEFAULT));
         model.addAttribute("initiative", frames.of(initiative));
+        ListExport.offer(model, "comments", next -> comments.in(initiative, next, PageLimit.MAX))
+                .column("date", TeamComment::at)
+                .column("person", TeamComment::authorName)
+                .column("title", TeamComment::subjectTitle)
+                .column("comment", TeamComment::text);
         return "inbox/comments";
     }
 

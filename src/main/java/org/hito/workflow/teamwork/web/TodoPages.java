@@ -7,6 +7,7 @@ import org.hito.initiative.InitiativeChoices;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
+import org.hito.platform.web.ListExport;
 import org.hito.workflow.teamwork.AddTodo;
 import org.hito.workflow.teamwork.Todo;
 import org.hito.workflow.teamwork.Todos;
@@ -41,6 +42,7 @@ class TodoPages {
         model.addAttribute("choice", choices.of(
                 InitiativeAccess.SEEN + " AND NOT :audit AND i.status NOT IN ('ON_HOLD', 'CLOSED')", access::bindAtWork, null, called));
         model.addAttribute("todos", todos.createdByMe(after, PageLimit.DEFAULT));
+        columns(ListExport.offer(model, "todos", next -> todos.createdByMe(next, PageLimit.MAX)));
         return "inbox/todos-created";
     }
 
@@ -51,7 +53,16 @@ class TodoPages {
         model.addAttribute("done", done);
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("mayAdd", commands.permits(AddTodo.class, initiative));
+        columns(ListExport.offer(model, "todos", next -> todos.of(initiative.id(), done, next, PageLimit.MAX)));
         return "inbox/todos";
+    }
+
+    private static void columns(ListExport<Todo> export) {
+        export.column("title", Todo::title)
+                .column("initiative", Todo::initiativeName)
+                .column("owner", Todo::assigneeName)
+                .column("due", Todo::due)
+                .column("description", Todo::details);
     }
 
     @GetMapping("/todos/{id}")

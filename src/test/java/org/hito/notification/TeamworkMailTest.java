@@ -1,0 +1,55 @@
+package org.hito.notification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Set;
+import java.util.UUID;
+import org.hito.creation.phase.CreationScene;
+import org.hito.testing.HitoTest;
+import org.hito.workflow.teamwork.ColleaguesAddressed;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** Mail about to-dos and mentions goes only to people who are on the team when it is written. */
+@HitoTest
+@Import(TestDoor.class)
+class TeamworkMailTest {
+
+    @Autowired
+    CreationScene creation;
+
+    @Autowired
+    TestDoor door;
+
+    @Autowired
+    MailRounds rounds;
+
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @Autowired
+    ApplicationEventPublisher events;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"todo.assigned", "todo.completed", "comment.mentioned"})
+    void reachesOnlyTheTeam(String event) {
+        CreationScene.Stage stage = creation.registered();
+        UUID outsider = creation.person("externa", "PROFESSIONAL");
+        Set<UUID> both = Set.of(stage.director(), outsider);
+        both.forEach(it -> jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(it), it));
+
+        creation.inTransaction(() -> {
+            events.publishEvent(new ColleaguesAddressed(event, stage.initiative(), both, "Ana Ruiz", "Cotizar", "/todos/1"));
+            return true;
+        });
+        rounds.round();
+
+        assertThat(door.to(stage.director())).filteredOn(it -> it.kind().equals("TEAMWORK")).singleElement()
+                .satisfies(it -> assertThat(it.plain()).contains("Ana Ruiz", "Cotizar", "/todos/1"));
+        assertThat(door.to(outsider)).noneMatch(it -> it.kind().equals("TEAMWORK"));
+    }
+}
