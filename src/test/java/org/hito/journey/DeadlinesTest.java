@@ -36,7 +36,10 @@ class DeadlinesTest extends ProjectJourney {
         String feed = client.anonymous("GET", address.substring(address.indexOf("/calendar/"))).must(200).raw().body();
 
         assertThat(texts(overdue, "type")).contains("ACTION", "PLEDGE");
-        assertThat(texts(calendar("director"), "path")).containsOnlyOnceElementsOf(urls);
+        for (JsonNode item : overdue) {
+            String day = item.path("due").asString();
+            assertThat(texts(items("director", "/api/calendar?from=" + day + "&to=" + day), "path")).containsOnlyOnce(item.path("url").asString());
+        }
         assertThat(page("director", "/calendar?allOverdue=true")).contains(urls);
         assertThat(page("director", "/inbox?due=OVERDUE&initiative=" + energy)).contains(urls);
         assertThat(feed.replace("\r\n ", "")).contains(urls);
