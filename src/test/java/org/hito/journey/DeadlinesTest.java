@@ -3,17 +3,24 @@ package org.hito.journey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.platform.Actor;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.PageLimit;
+import org.hito.workflow.deadline.Deadline;
+import org.hito.workflow.deadline.Deadlines;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 
 /** Due dates reach the calendar and the pending work of the right people, once, and leave when they are met. */
@@ -66,9 +73,27 @@ class DeadlinesTest extends ProjectJourney {
 
     @Test
     void confidentialKindsStayWithTheTeamAndAuditors() {
-        assertThat(texts(calendar("auditor"), "type")).contains("PAYMENT", "DELIVERABLE", "ACTION", "MEASUREMENT");
+        assertThat(texts(calendar("auditor"), "type")).contains("PAYMENT", "ACTION", "MEASUREMENT");
         assertThat(texts(calendar("council1"), "type")).contains("ACTION").doesNotContain("PAYMENT", "TODO");
         assertThat(texts(calendar("admin"), "type")).doesNotContain("PAYMENT", "DELIVERABLE", "ACTION", "MEASUREMENT", "PLEDGE");
+    }
+
+    /** The demonstration has no open deliverable in a running project, so this test opens all of them and rolls back. */
+    @Test
+    void onlyDeliverablesOfProjectsInExecutionAreDue(@Autowired Deadlines deadlines, @Autowired CurrentActor actor, @Autowired TransactionTemplate transaction) {
+        List<LocalDate> day = List.of(days.today().plusYears(100));
+        Actor auditor = Actor.person(as.view("auditor").id());
+        Actor member = Actor.person(as.view("council1").id());
+        transaction.executeWithoutResult(status -> {
+            status.setRollbackOnly();
+            jdbc.update("UPDATE project_deliverable SET status = 'IN_PROGRESS', due_on = ?", day.get(0));
+            List<String> running = jdbc.queryForList("SELECT '/projects/' || id FROM project WHERE gate = 'G3' AND status = 'ACTIVE'", String.class);
+            List<Deadline> forAuditor = actor.as(auditor, () -> deadlines.within(day, day, PageLimit.MAX));
+            List<Deadline> forMember = actor.as(member, () -> deadlines.within(day, day, PageLimit.MAX));
+
+            assertThat(forAuditor).isNotEmpty().extracting(Deadline::path).isSubsetOf(running);
+            assertThat(forMember).hasSizeLessThan(forAuditor.size());
+        });
     }
 
     @Test
