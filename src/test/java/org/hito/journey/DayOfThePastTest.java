@@ -289,7 +289,7 @@ class DayOfThePastTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"31/03/2026, Escriba el día", "2999-01-01, aún no ha llegado"})
+    @CsvSource({"31/03/2026, Escriba una fecha", "2999-01-01, no puede ser futura"})
     void whatIsNoDayOfThePastIsRefusedWithTheWayOut(String day, String told) throws Exception {
         assertThat(mvc.perform(get("/api/initiatives/" + stage.initiative())
                                 .queryParam("at", day)

@@ -60,7 +60,7 @@ class TrailSearchTest {
         String refused = read(200, auditor, SEARCH + typed("nego stranger-" + stranger + " " + name));
         assertThat(events(refused)).containsExactly("access.refused");
         assertThat(JsonPath.<String>read(refused, "$.items[0].data.origin")).isEqualTo("127.0.0.1");
-        assertThat(events(read(200, auditor, SEARCH + typed("quedo por hacer " + name))))
+        assertThat(events(read(200, auditor, SEARCH + typed("se creo la tarea " + name))))
                 .contains("task.created");
         assertThat(events(read(200, auditor, SEARCH + typed("nadie-se-llama-asi"))))
                 .isEmpty();

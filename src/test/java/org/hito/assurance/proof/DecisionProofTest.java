@@ -164,7 +164,7 @@ class DecisionProofTest {
                 UnpackedProof.of(zip(council.chair()), folder).text("index.html"));
         assertThat(index)
                 .containsPattern("presentó una recusación: Su firma vende el terreno")
-                .containsPattern("lo aceptó: He visto la oferta")
+                .containsPattern("la aceptó: He visto la oferta")
                 .containsOnlyOnce("He visto la oferta");
     }
 

@@ -332,7 +332,7 @@ class DecisionRegisterTest {
         try (var document = Loader.loadPDF(pdf)) {
             assertThat(document.getDocumentCatalog().getMarkInfo().isMarked()).isTrue();
             assertThat(new PDFTextStripper().getText(document))
-                    .contains("Decisiones", "=1+1 \"Feria\", sede", "Resultado: Aprobado", "2 votos a favor");
+                    .contains("Decisiones", "=1+1 \"Feria\", sede", "Resultado: Aprobado", "Aprobar 2");
         }
         assertThat(page(council.chair(), "/decisions?q=feria")).contains("format=pdf&amp;q=feria");
         assertThat(jdbc.sql(

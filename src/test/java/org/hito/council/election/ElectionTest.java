@@ -142,7 +142,8 @@ class ElectionTest {
         assertThat(minutes(session, secretary))
                 .containsOnlyOnce("• Dos años")
                 .contains("El conteo se muestra al cierre", " preside el consejo desde el ")
-                .doesNotContain("Hasta ahora", "no se elegiría");
+                .contains("En blanco")
+                .doesNotContain("Hasta ahora", "no se elegiría", "Abstención");
     }
 
     private String minutes(String session, UUID reader) {

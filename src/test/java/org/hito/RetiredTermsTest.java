@@ -1,0 +1,79 @@
+package org.hito;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** User-facing text uses the terms of src/docs/glossary.md, not the ones that they replaced. */
+class RetiredTermsTest {
+
+    private static final Pattern SPANISH =
+            terms("compuertas?|bandeja|asientos?|papeles|historias?|rumbo|indicios?|encuentros?");
+    private static final Pattern ENGLISH = terms("inbox|trail|clues?|encounters?|gates by two|mend");
+
+    /** These keys recognise imported headings and stored text, so they keep the earlier wording. */
+    private static final Pattern ALIAS = Pattern.compile(".*\\.(also|earlier)");
+
+    @Test
+    void bundlesUseNoRetiredTerm() throws IOException {
+        List<String> found = new ArrayList<>();
+        for (Path file : files("src/main/resources/i18n")) {
+            Pattern retired = file.toString().endsWith("_en.properties") ? ENGLISH : SPANISH;
+            Properties texts = new Properties();
+            try (Reader reader = Files.newBufferedReader(file)) {
+                texts.load(reader);
+            }
+            for (String key : texts.stringPropertyNames()) {
+                if (!ALIAS.matcher(key).matches()) {
+                    found.addAll(occurrences(retired, texts.getProperty(key), key));
+                }
+            }
+        }
+        assertThat(found).isEmpty();
+    }
+
+    @Test
+    void formsAndModelsUseNoRetiredTerm() throws IOException {
+        List<String> found = new ArrayList<>();
+        for (String folder : List.of("forms", "bpmn")) {
+            for (Path file : files(folder)) {
+                found.addAll(occurrences(SPANISH, Files.readString(file), file.toString()));
+            }
+        }
+        assertThat(found).isEmpty();
+    }
+
+    @Test
+    void onlyWholeWordsOutsidePlaceholdersCount() {
+        assertThat(occurrences(SPANISH, "Historia, historial, {historia}", "key"))
+                .containsExactly("key: Historia");
+    }
+
+    private static Pattern terms(String alternatives) {
+        return Pattern.compile("(?iU)(?<!\\{)\\b(" + alternatives + ")\\b");
+    }
+
+    private static List<String> occurrences(Pattern retired, String text, String place) {
+        return retired.matcher(text)
+                .results()
+                .map(it -> place + ": " + it.group())
+                .toList();
+    }
+
+    private static List<Path> files(String folder) throws IOException {
+        try (Stream<Path> paths = Files.walk(Path.of(folder))) {
+            List<Path> files = paths.filter(Files::isRegularFile).toList();
+            assertThat(files).isNotEmpty();
+            return files;
+        }
+    }
+}
