@@ -195,7 +195,7 @@ class TradeMissionInBrowserIT {
             assertThat(firm.text())
                     .contains(
                             "What changed",
-                            "Place: Centro de Eventos del Caribe (before, Puerta de Oro)",
+                            "Place: Centro de Eventos del Caribe (was Puerta de Oro)",
                             "No había salón para todos",
                             "Your reply");
             assertThat(firm.page.inputValue("input[name=who]")).isEqualTo("Ana Luz, gerente");
