@@ -37,7 +37,7 @@ public record ExecutiveSummary(List<Cockpit.Line> lines, List<PendingDecision> p
     static ExecutiveSummary of(List<Chapter> chapters) {
         return new ExecutiveSummary(
                 chapters.stream().map(Chapter::line).toList(),
-                chapters.stream().flatMap(it -> it.pending().stream()).sorted(PendingDecisions.DUE_FIRST).toList());
+                chapters.stream().flatMap(it -> it.pending().stream()).sorted(PendingDecisions.ORDER).toList());
     }
 
     /** The number of initiatives at each level, worst first. */

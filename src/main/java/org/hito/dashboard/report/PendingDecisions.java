@@ -25,9 +25,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class PendingDecisions {
 
-    public record PendingDecision(UUID initiative, String title, String forum, LocalDate since, @Nullable LocalDate due, String path) {}
+    public record PendingDecision(UUID initiative, boolean byCouncil, String title, String forum, LocalDate since, @Nullable LocalDate due, String path) {}
 
-    static final Comparator<PendingDecision> DUE_FIRST = Comparator.comparing(PendingDecision::due, Comparator.nullsLast(Comparator.<LocalDate>naturalOrder()))
+    static final Comparator<PendingDecision> ORDER = Comparator.comparing(PendingDecision::byCouncil).reversed().thenComparing(PendingDecision::due, Comparator.nullsLast(Comparator.<LocalDate>naturalOrder()))
             .thenComparing(PendingDecision::title);
 
     private static final Set<String> GATE_FORMS = Set.of("decide-gate", "decide-unmet");
@@ -48,7 +48,7 @@ public class PendingDecisions {
         this.text = text;
     }
 
-    /** Returns those that the current user may see, earliest due date first. */
+    /** Returns those that the current user may see: council matters first, then by due date. */
     List<PendingDecision> of(List<Cockpit.Line> lines) {
         List<UUID> active = lines.stream()
                 .map(Cockpit.Line::initiative)
@@ -56,7 +56,7 @@ public class PendingDecisions {
                 .map(InitiativeList.Row::id)
                 .toList();
         return Stream.concat(councilMatters(active), gateReviews(active))
-                .sorted(DUE_FIRST)
+                .sorted(ORDER)
                 .toList();
     }
 
@@ -64,6 +64,7 @@ public class PendingDecisions {
         return items.of(initiatives).stream()
                 .map(it -> new PendingDecision(
                         it.initiative(),
+ true,
                         titles.say(it.title()),
                         it.body(),
                         calendar.dayOf(it.submittedAt()),
@@ -79,7 +80,7 @@ public class PendingDecisions {
                 .flatMap(project -> reviews.getOrDefault(project.id(), List.of()).stream()
                         .map(task -> new PendingDecision(
                                 project.initiative(),
-                                project.name(),
+                                false, project.name(),
                                 text.get("report.gate-review"),
                                 calendar.dayOf(task.created()),
                                 day(task.due()),

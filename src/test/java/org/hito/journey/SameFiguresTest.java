@@ -1,0 +1,196 @@
+package org.hito.journey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.dhatim.fastexcel.reader.Cell;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.dhatim.fastexcel.reader.Row;
+import org.hito.testing.As;
+import org.hito.testing.WholeDemonstration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.MessageSource;
+import tools.jackson.databind.JsonNode;
+
+/** Compares every status and money figure of the status API with the other API routes, the pages, the PDF and the workbook. */
+@WholeDemonstration
+class SameFiguresTest {
+
+    /** In the order of the report's columns. */
+    private static final List<String> FIELDS = List.of("needed", "pledged", "received", "spent", "gap", "overdue", "projectFunds");
+
+    private static final Locale SPANISH = Locale.forLanguageTag("es");
+
+    @LocalServerPort
+    int port;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    MessageSource messages;
+
+    private ApiClient client;
+
+    @BeforeEach
+    void connect() {
+        client = new ApiClient(port, as);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"director", "chair", "council3", "advisor1", "auditor"})
+    void everyPlaceShowsTheSameStatusAndMoney(String reader) throws Exception {
+        JsonNode portfolio = get(reader, "/api/portfolio").path("items");
+        byte[] workbook = client.bytes(reader, "/api/portfolio/report?format=xlsx");
+        String pdf = DownloadedText.of(client.bytes(reader, "/api/portfolio/report")).replaceAll("\\s+", " ");
+        String reports = page(reader, "/reports");
+        List<String> lists = List.of(reports, page(reader, "/initiatives"), page(reader, "/cockpit"));
+        Map<String, Map<String, BigDecimal>> totals = new TreeMap<>();
+
+        for (JsonNode row : portfolio) {
+            String id = row.at("/initiative/id").asString();
+            String name = row.at("/initiative/name").asString();
+            String reference = row.at("/initiative/reference").asString();
+            JsonNode status = get(reader, "/api/initiatives/" + id + "/status");
+            String overall = status.path("overall").asString();
+            String overview = page(reader, "/initiatives/" + id);
+            String funding = page(reader, "/initiatives/" + id + "/funding");
+            String chapter = between(pdf, level(overall) + " · " + reference, " · IC-");
+
+            assertThat(row.path("health")).isEqualTo(status);
+            assertThat(levelAfter(overview, "data-health", id)).isEqualTo(overall);
+            lists.forEach(list -> assertThat(levelAfter(list, "data-health", id)).isEqualTo(overall));
+            assertThat(row(workbook, "report.section.INITIATIVES", name).getCellText(9)).isEqualTo(level(overall));
+            assertThat(status.path("dimensions")).hasSize(5);
+            for (JsonNode dimension : status.path("dimensions")) {
+                String key = dimension.path("name").asString();
+                String level = dimension.path("level").asString();
+                String label = text("health.dimension." + key);
+                assertThat(levelAfter(overview, "data-dimension", key)).isEqualTo(level);
+                assertThat(row(workbook, "report.section.STATUS", name, label).getCellText(2)).isEqualTo(level(level));
+                assertThat(chapter).containsPattern(label + " ?" + level(level));
+            }
+            for (JsonNode money : status.path("money")) {
+                String currency = money.path("currency").asString();
+                Map<String, BigDecimal> figures = figures(money);
+                assertShown(overview, currency, figures);
+                assertShown(funding, currency, figures);
+                assertCells(row(workbook, "report.section.MONEY", name, currency), 2, figures);
+                assertThat(chapter).contains(printed(currency, figures));
+                if (figures.containsKey("needed")) {
+                    JsonNode coverage = get(reader, "/api/initiatives/" + id + "/funding").path("coverage");
+                    assertThat(coverage.path("promised").decimalValue()).isEqualByComparingTo(figures.get("pledged"));
+                    assertThat(coverage.path("missing").decimalValue()).isEqualByComparingTo(figures.get("gap"));
+                }
+                figures.forEach((field, value) -> totals.computeIfAbsent(currency, it -> new HashMap<>()).merge(field, value, BigDecimal::add));
+            }
+        }
+
+        assertThat(totals.get("COP").values()).hasSameSizeAs(FIELDS).doesNotContain(BigDecimal.ZERO);
+        for (var total : totals.entrySet()) {
+            assertShown(reports, total.getKey(), total.getValue());
+            assertCells(row(workbook, "report.totals", total.getKey()), 1, total.getValue());
+            assertThat(between(pdf, text("report.totals"), " · IC-")).contains(printed(total.getKey(), total.getValue()));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"director,/", "chair,/", "chair,/councils"})
+    void theHomeAndCouncilPagesShowTheSameStatus(String reader, String path) {
+        String html = page(reader, path);
+
+        assertThat(Pattern.compile("data-health=\"([^\"]+)\"").matcher(html).results().map(it -> it.group(1)))
+                .isNotEmpty()
+                .allSatisfy(id -> assertThat(levelAfter(html, "data-health", id))
+                        .isEqualTo(get("auditor", "/api/initiatives/" + id + "/status").path("overall").asString()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pdf", "xlsx"})
+    void theReportCoversTheOperatingYear(String format) throws Exception {
+        String report = DownloadedText.of(client.bytes("director", "/api/portfolio/report?q=energia&format=" + format));
+
+        assertThat(report.replaceAll("\\s+", " "))
+                .contains("Abrir el laboratorio", text("report.action.OVERDUE"))
+                .contains("Proveedores certificados", "Compra conjunta de conductores")
+                .contains(text("report.column.firms"), text("report.gate-review"));
+    }
+
+    /** Without a need there is no gap to show. */
+    private static Map<String, BigDecimal> figures(JsonNode money) {
+        return FIELDS.stream()
+                .filter(it -> money.path(it.equals("gap") ? "needed" : it).isNumber())
+                .collect(Collectors.toMap(it -> it, it -> money.path(it).decimalValue()));
+    }
+
+    /** A page may leave out a figure that is zero. */
+    private static void assertShown(String html, String currency, Map<String, BigDecimal> figures) {
+        String block = between(html, "data-currency=\"" + currency + "\"", "data-currency=");
+        figures.forEach((field, value) -> {
+            Matcher shown = Pattern.compile("data-money=\"" + field + "\"[^>]*>([^<]*)").matcher(block);
+            assertThat(shown.find() ? shown.group(1) : "0").as(field).isEqualTo(written(value));
+        });
+    }
+
+    private static void assertCells(Row row, int first, Map<String, BigDecimal> figures) {
+        figures.forEach((field, value) -> assertThat(row.getCellAsNumber(first + FIELDS.indexOf(field)).orElseThrow()).as(field).isEqualByComparingTo(value));
+    }
+
+    private static String printed(String currency, Map<String, BigDecimal> figures) {
+        return FIELDS.stream().filter(figures::containsKey).map(it -> written(figures.get(it))).collect(Collectors.joining(" ", currency + " ", " "));
+    }
+
+    private static String written(BigDecimal amount) {
+        return String.format(SPANISH, "%,.2f", amount).replace(",00", "");
+    }
+
+    private Row row(byte[] workbook, String sheet, String... start) throws IOException {
+        try (ReadableWorkbook read = new ReadableWorkbook(new ByteArrayInputStream(workbook))) {
+            return read.findSheet(text(sheet)).orElseThrow().read().stream()
+                    .filter(it -> it.getCells(0, start.length).stream().map(Cell::getText).toList().equals(List.of(start)))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    private static String levelAfter(String html, String attribute, String value) {
+        return between(between(html, attribute + "=\"" + value + "\"", attribute), "data-level=\"", "\"");
+    }
+
+    /** Runs to the end of the text if {@code end} does not follow. */
+    private static String between(String text, String start, String end) {
+        assertThat(text).contains(start);
+        return text.substring(text.indexOf(start) + start.length()).split(Pattern.quote(end), 2)[0];
+    }
+
+    private JsonNode get(String reader, String path) {
+        return client.get(reader, path).must(200).body();
+    }
+
+    private String page(String reader, String path) {
+        return client.page(as.session(reader), path);
+    }
+
+    private String level(String level) {
+        return text("health.level." + level);
+    }
+
+    private String text(String key) {
+        return messages.getMessage(key, null, SPANISH);
+    }
+}
