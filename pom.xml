@@ -875,7 +875,7 @@
                       <zipfileset prefix="hito-${project.version}" dir="src/packaging" filemode="755" includes="*.sh"/>
                       <zipfileset prefix="hito-${project.version}" dir="src/packaging" excludes="*.sh"/>
                       <!-- where they lie here too, so that what they say of one another holds -->
-                      <zipfileset prefix="hito-${project.version}" dir="." includes="LICENSE,README.md,src/docs/**,src/test/resources/region/**,bpmn/**,forms/**"/>
+                      <zipfileset prefix="hito-${project.version}" dir="." includes="LICENSE,README.md,src/docs/**,src/main/frontend/img/help-director-en.png,src/test/resources/region/**,bpmn/**,forms/**"/>
                     </zip>
                     <!-- sha256sum -c reads it -->
                     <checksum file="${release}/hito-${project.version}.zip" algorithm="SHA-256" pattern="{0} *{1}" fileext=".sha256"/>

@@ -95,7 +95,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
                         .searchable(Searchable.of("person", "person it", "it.display_name", "/people/{it.id}")
                                 .matching("it.display_name || ' ' || it.username")
                                 .withoutInitiative()
-                                .noting("it.username")
+                                .noting("username")
                                 .visibleIf(scope -> String.valueOf(people.current().has(Role.ADMINISTRATOR))))
                         .parts("person_role", "person_access")
                         .events(
