@@ -32,7 +32,7 @@ public final class Links {
 
     /** Files, what changes how all later pages look, and what computes on demand. */
     private static final Pattern APART = Pattern.compile(
-            "^/(assets|api)|^[^?]*\\.[a-z]+($|\\?)|[?&](lang|theme|format|whole)=|/(sign-out|content|duplicates|everything)|verif|proof|download");
+            "^/(assets|api)|^[^?]*\\.[a-z]+($|\\?)|[?&](lang|theme|format|export|whole)=|/(sign-out|content|duplicates|everything)|verif|proof|download");
 
     /** Below the menu each kind of page is opened by so many of all readers. */
     private static final int READERS_OF_KIND = 2;

@@ -151,7 +151,7 @@ class HistoryByRoleTest {
                         .query(String.class)
                         .single();
 
-        assertThat(page(200, auditor, path)).contains("en representación de", "action=\"" + path + "\"");
+        assertThat(page(200, auditor, path)).contains("puesto de", "action=\"" + path + "\"");
         assertThat(page(200, auditor, "/audit/system")).contains("action=\"/audit/system\"");
         assertThat(page(200, auditor, "/audit?limit=200")).contains("/audit/bodies/");
         page(403, scene.chair(stage), path);

@@ -291,7 +291,13 @@ class BroughtInTest {
 
     @Test
     void itsFirmsTakePartOnceTheyAreToldToBeConstituted() {
-        String id = bringIn("STRATEGY").path("id").asString();
+        ObjectNode data = filled("STRATEGY");
+        data.path("actors").forEach(it -> ((ObjectNode) it).put("constituted", true));
+        String id = client.post("director", "/api/initiatives/brought-in", Map.of("data", data))
+                .must(201)
+                .body()
+                .path("id")
+                .asString();
 
         assertThat(client.get("director", "/api/initiatives/" + id + "/actors")
                         .must(200)

@@ -71,7 +71,7 @@ class SessionEdgeTest {
         UUID secretary = scene.secretary(council);
         ObjectNode data = client.filled(secretary, council.body());
         assertThat(client.ok(secretary, get("/api/forms/convene-session?body=" + council.body()), null))
-                .contains("pide " + scene.last(council).rule().noticeDays() + " días hábiles completos");
+                .contains("exige " + scene.last(council).rule().noticeDays() + " días hábiles completos");
         String first = data.path("date").asString();
         data.put("date", LocalDate.parse(first).minusDays(1).toString());
         String refused = client.refused(422, secretary, post("/api/sessions"), "{\"data\":" + data + "}");
@@ -99,7 +99,7 @@ class SessionEdgeTest {
         }
         String session = client.convened(council.chair(), data.put("urgency", "La feria abre antes"));
         assertThat(JsonPath.<String>read(client.ok(council.chair(), get(session), null), "$.notice"))
-                .endsWith("porque: La feria abre antes");
+                .endsWith("Justificación: La feria abre antes");
     }
 
     @Test

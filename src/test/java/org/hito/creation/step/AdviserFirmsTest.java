@@ -202,7 +202,7 @@ class AdviserFirmsTest {
         String answer = send(
                 400, admin, post("/api/bodies"), "{\"kind\":\"ADVISORY_COUNCIL\",\"name\":\"%s\"}".formatted(name));
         assertThat(JsonPath.<String>read(answer, "$.detail"))
-                .startsWith("Un Consejo Asesor siempre pertenece a una iniciativa");
+                .startsWith("Un Consejo Asesor pertenece a una iniciativa");
         perform(
                 302,
                 post("/bodies")
