@@ -1,5 +1,6 @@
 package org.hito.dashboard;
 
+import org.hito.operation.year.VisibleYears;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -40,14 +41,12 @@ public class OperatingSummary {
 
     private final RunningYears years;
     private final ReadIndicators indicators;
-    private final InitiativeAccess access;
-    private final ClosedDossiers recusals;
+    private final VisibleYears visibleYears;
 
-    OperatingSummary(RunningYears years, ReadIndicators indicators, InitiativeAccess access, ClosedDossiers recusals) {
+    OperatingSummary(RunningYears years, ReadIndicators indicators, VisibleYears visibleYears) {
         this.years = years;
         this.indicators = indicators;
-        this.access = access;
-        this.recusals = recusals;
+        this.visibleYears = visibleYears;
     }
 
     /** Empty during creation and after closing. The caller has checked that the reader sees the initiative. */
@@ -56,7 +55,7 @@ public class OperatingSummary {
             return Optional.empty();
         }
         UUID id = initiative.id();
-        boolean recused = access.sight(initiative) == InitiativeAccess.Sight.BODY && recusals.areClosed(id);
+        boolean recused = !visibleYears.areReadable(id);
         RunningYear year = recused ? null : years.of(List.of(id)).get(id);
         List<ReadIndicator> readings = indicators.latest(List.of(id)).getOrDefault(id, List.of());
         return Optional.of(new View(

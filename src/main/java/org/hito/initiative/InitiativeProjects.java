@@ -19,4 +19,7 @@ public interface InitiativeProjects {
 
     /** SQL that selects {@code id} and {@code name} of every project, to embed in another statement. */
     String namesQuery();
+
+    /** An SQL condition that the project with the id in this column is cancelled or completed. */
+    String endedCondition(String column);
 }

@@ -307,7 +307,7 @@ class ProjectMoneyTest extends ProjectJourney {
         assertThat(project(id).path("frozenBy").asString()).isEqualTo("STOPPED");
         String task = tasks("director", id).get(0).path("id").asString();
         assertThat(page("director", "/tasks/" + task)).contains("apruebe de nuevo el proyecto");
-        assertThat(page("director", "/projects/" + id)).contains("diga otra vez que el proyecto sigue");
+        assertThat(page("director", "/projects/" + id)).contains("apruebe de nuevo el proyecto");
 
         next(id, "report-progress");
         next(id, "decide-unmet", Map.of("decision", of("RECYCLE")));
@@ -324,6 +324,18 @@ class ProjectMoneyTest extends ProjectJourney {
                         .body()
                         .findValuesAsString("event"))
                 .contains("project.money-stopped", "project.money-freed");
+    }
+
+    @Test
+    void aPledgeToACancelledProjectIsNoLongerPending() {
+        String id = propose(Map.of());
+        String pledge = contribute(id, "Fundación Semilla", 40);
+        String pending = "/api/inbox?type=PLEDGE&limit=200&initiative=" + initiative;
+        assertThat(client.get("director", pending).must(200).body().toString()).contains(pledge);
+
+        next(id, "decide-gate", Map.of("decision", of("KILL")));
+
+        assertThat(client.get("director", pending).must(200).body().toString()).doesNotContain(pledge);
     }
 
     @Test

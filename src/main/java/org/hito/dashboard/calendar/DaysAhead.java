@@ -85,7 +85,7 @@ public class DaysAhead {
         DaysAsked days = DaysAsked.until(day.minusDays(1), limit);
         List<Instant> span = List.of(calendar.startOf(days.from()), calendar.startOf(day));
         return Stream.of(
-                        milestones.of(days).filter(it -> !it.over()),
+                        milestones.unapproved(days),
                         conditions(days),
                         questions.reviews(days),
                         deadlines.overdue(days.to(), limit).stream().map(Dated::of),

@@ -28,11 +28,11 @@ class MilestoneDays {
                ORDER BY m.planned, m.initiative LIMIT :most)
               UNION ALL
               (SELECT i.id, i.name, m.phase, m.planned, m.decided FROM initiative_milestone_view m JOIN initiative_view i ON i.id = m.initiative
-               WHERE m.status IN ('APPROVED', 'APPROVED_WITH_CONDITIONS') AND m.decided >= span.begins AND m.decided < span.ends
+               WHERE :approved AND m.status IN ('APPROVED', 'APPROVED_WITH_CONDITIONS') AND m.decided >= span.begins AND m.decided < span.ends
                  AND NOT m.brought_in AND %2$s
                ORDER BY m.decided, m.initiative LIMIT :most)) m
             """
-                    .formatted(DaysAsked.SPANS, InitiativeAccess.SEEN);
+                    .formatted(DaysAsked.SPANS, InitiativeAccess.SEES_ANY + " AND " + InitiativeAccess.SEEN);
 
     /** @param decided null while it is not approved */
     record Day(UUID initiative, String name, Phase phase, LocalDate planned, @Nullable Instant decided) {}
@@ -48,7 +48,15 @@ class MilestoneDays {
     }
 
     Stream<Dated> of(DaysAsked days) {
-        return days.bind(access.bind(jdbc.sql(DAYS)), calendar).query(Rows.of(Day.class)).list().stream()
+        return find(days, true);
+    }
+
+    Stream<Dated> unapproved(DaysAsked days) {
+        return find(days, false);
+    }
+
+    private Stream<Dated> find(DaysAsked days, boolean includeApproved) {
+        return days.bind(access.bind(jdbc.sql(DAYS)), calendar).param("approved", includeApproved).query(Rows.of(Day.class)).list().stream()
                 .map(this::dated);
     }
 

@@ -89,7 +89,9 @@ class RecordSearch {
         String like = "searchable_text(" + text + ") LIKE ";
         List<String> conditions = new ArrayList<>();
         terms.indexPatterns().forEach(it -> conditions.add(like + scope.parameter(it)));
-        conditions.add(like + "ALL (" + scope.parameter(SearchWords.all(terms.text())) + ")");
+        // Normalising a text is the main cost, so skip this check if the conditions above cover every word.
+        String words = scope.parameter(SearchWords.all(terms.text()));
+        conditions.add("(cardinality(%1$s) = %2$d OR %3$sALL (%1$s))".formatted(words, conditions.size(), like));
         return String.join(" AND ", conditions);
     }
 

@@ -1,11 +1,18 @@
 package org.hito.organisation.funding;
 
+import org.hito.initiative.InitiativeProjects;
 import org.hito.workflow.deadline.DeadlineSource;
 import org.springframework.stereotype.Component;
 
 /** Pledges that have a due date and have not been received in full. Pledges to a project are listed only for the team and auditors. */
 @Component
 class PledgeDeadlines implements DeadlineSource {
+
+    private final InitiativeProjects projects;
+
+    PledgeDeadlines(InitiativeProjects projects) {
+        this.projects = projects;
+    }
 
     @Override
     public String kind() {
@@ -19,7 +26,8 @@ class PledgeDeadlines implements DeadlineSource {
                   (SELECT concat_ws(': ', o.name, nullif(c.purpose, '')) FROM contribution c JOIN organisation o ON o.id = c.organisation
                    WHERE c.id = p.contribution) AS title
                 FROM contribution_due p
-                """;
+                WHERE (SELECT %s FROM contribution c WHERE c.id = p.contribution) IS NOT TRUE
+                """.formatted(projects.endedCondition("c.project"));
     }
 
     @Override

@@ -42,6 +42,11 @@ class InitiativeProjectsAdapter implements InitiativeProjects {
     }
 
     @Override
+    public String endedCondition(String column) {
+        return "(SELECT status IN ('KILLED', 'CLOSED') FROM project WHERE id = " + column + ")";
+    }
+
+    @Override
     public String namesQuery() {
         return "SELECT id, name FROM project";
     }

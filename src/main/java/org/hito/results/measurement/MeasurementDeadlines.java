@@ -28,6 +28,8 @@ class MeasurementDeadlines implements DeadlineSource {
 
     @Override
     public String owners() {
-        return "d.responsible = :person AND i.status = 'OPERATING' AND NOT d.has_task AND " + TEAM;
+        // The first condition is evaluated once, so a user without indicators reads no rows.
+        return "(SELECT responsible FROM results_indicator WHERE responsible >= :person ORDER BY responsible LIMIT 1) = :person"
+                + " AND d.responsible = :person AND i.status = 'OPERATING' AND NOT d.has_task AND " + TEAM;
     }
 }

@@ -56,11 +56,15 @@ public interface DeadlineSource {
         return found;
     }
 
-    /** A few teams narrow the search by their ids. With many, OFFSET makes PostgreSQL check row by row, so it can stop early. */
+    /**
+     * A user who has none of these roles reads no rows.
+     * A few teams narrow the search by their ids. With many, OFFSET makes PostgreSQL check row by row, so it can stop early.
+     */
     private static String inTeamAs(TeamRole... roles) {
         return """
-                ((:manyTeams OR cardinality(:teams) > 0 AND d.initiative = ANY (:teams)) AND EXISTS (
-                  SELECT 1 FROM %s t WHERE t.initiative = d.initiative AND t.person = :person AND t.role IN (%s) OFFSET 0))
+                (EXISTS (SELECT 1 FROM %1$s t WHERE t.person = :person AND t.role IN (%2$s))
+                 AND (:manyTeams OR cardinality(:teams) > 0 AND d.initiative = ANY (:teams)) AND EXISTS (
+                  SELECT 1 FROM %1$s t WHERE t.initiative = d.initiative AND t.person = :person AND t.role IN (%2$s) OFFSET 0))
                 """
                 .formatted(Team.TODAY, Stream.of(roles).map(it -> "'" + it + "'").collect(Collectors.joining(", ")));
     }

@@ -53,6 +53,7 @@ class ListExportIT {
         "/projects",
         "/lately",
         "/inbox",
+        "/calendar",
         "/initiatives/{initiative}/todos",
         "/initiatives/{initiative}/comments",
         "/audit/search?kind=role",

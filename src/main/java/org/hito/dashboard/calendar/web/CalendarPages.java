@@ -1,5 +1,7 @@
 package org.hito.dashboard.calendar.web;
 
+import org.hito.platform.web.ListExport;
+import org.hito.platform.PageOf;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
@@ -88,6 +90,15 @@ class CalendarPages {
         model.addAttribute("most", most);
         model.addAttribute("next", day != null && found.size() > seen + most ? String.valueOf(seen + most) : null);
         model.addAttribute("since", addresses.since().orElse(null));
+        offerExport(model, day == null ? shown.atDay(1) : day, day == null ? shown.atEndOfMonth() : day);
         return "portfolio/calendar";
+    }
+
+    private void offerExport(Model model, LocalDate from, LocalDate to) {
+        ListExport.offer(model, "calendar", next -> new PageOf<>(days.between(from, to), null))
+                .column("date", Dated::day)
+                .column("kind", it -> ListExport.text(it.label()))
+                .column("title", Dated::title)
+                .column("done", Dated::over);
     }
 }

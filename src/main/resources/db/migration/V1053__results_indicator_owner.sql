@@ -1,0 +1,1 @@
+CREATE INDEX results_indicator_responsible ON results_indicator (responsible);
