@@ -72,7 +72,7 @@ class NoticesInBrowserIT {
     @Test
     void choosesWhatToBeToldOnAPhone() {
         try (Visitor member = Visitor.withSession(port, Screen.PHONE, as.session("advisor3"))) {
-            member.open("/me").press("a[href='/me/notifications']");
+            member.open("/me").press("main a[href='/me/notifications']");
             member.page.selectOption("select[name=ROUND_CLOSED]", "DAILY");
             member.page.selectOption("select[name=language]", "en");
             member.press("main button[type=submit]");

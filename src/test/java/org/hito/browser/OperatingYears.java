@@ -50,6 +50,9 @@ final class OperatingYears {
                 director.open(path).press("main a[href^='/tasks/']");
             }
             Answers.submit(director, COMPLETE);
+            if (director.page.locator("#confirmation").count() > 0) {
+                director.press("#confirmation button");
+            }
         }
         assertThat(waits()).isFalse();
     }
