@@ -12,21 +12,25 @@ class AdminMenu {
 
     @Bean
     MenuEntry retentionMenuEntry() {
-        return MenuEntry.of(MenuSection.ADMINISTRATION, 50, "keeping.title", "/retention").onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);
+        return MenuEntry.of(MenuSection.ADMINISTRATION, 50, "keeping.title", "/retention")
+                .onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);
     }
 
     @Bean
     MenuEntry incidentsMenuEntry() {
-        return MenuEntry.of(MenuSection.ADMINISTRATION, 60, "menu.incidents", "/incidents").onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);
+        return MenuEntry.of(MenuSection.ADMINISTRATION, 60, "menu.incidents", "/incidents")
+                .onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);
     }
 
     @Bean
     MenuEntry setupMenuEntry() {
-        return MenuEntry.of(MenuSection.ADMINISTRATION, 70, "menu.setup", "/setup-warnings").onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);
+        return MenuEntry.of(MenuSection.ADMINISTRATION, 70, "menu.setup", "/setup-warnings")
+                .onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);
     }
 
     @Bean
     MenuEntry exportMenuEntry() {
-        return MenuEntry.of(MenuSection.ADMINISTRATION, 80, "menu.export", "/community/export").onlyFor(Role.ADMINISTRATOR);
+        return MenuEntry.of(MenuSection.ADMINISTRATION, 80, "menu.export", "/community/export")
+                .onlyFor(Role.ADMINISTRATOR);
     }
 }

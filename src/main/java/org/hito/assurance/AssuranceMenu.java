@@ -16,27 +16,32 @@ class AssuranceMenu {
 
     @Bean
     MenuEntry auditSearchMenuEntry() {
-        return MenuEntry.of(MenuSection.AUDIT, 20, "portfolio.audit.search", "/audit/search").onlyFor(Role.AUDITOR);
+        return MenuEntry.of(MenuSection.AUDIT, 20, "portfolio.audit.search", "/audit/search")
+                .onlyFor(Role.AUDITOR);
     }
 
     @Bean
     MenuEntry sampleMenuEntry() {
-        return MenuEntry.of(MenuSection.AUDIT, 30, "portfolio.audit.sample", "/audit/sample").onlyFor(Role.AUDITOR);
+        return MenuEntry.of(MenuSection.AUDIT, 30, "portfolio.audit.sample", "/audit/sample")
+                .onlyFor(Role.AUDITOR);
     }
 
     @Bean
     MenuEntry redFlagsMenuEntry() {
-        return MenuEntry.of(MenuSection.AUDIT, 40, "analysis.clues", "/audit/clues").onlyFor(Role.AUDITOR);
+        return MenuEntry.of(MenuSection.AUDIT, 40, "analysis.clues", "/audit/clues")
+                .onlyFor(Role.AUDITOR);
     }
 
     @Bean
     MenuEntry timesMenuEntry() {
-        return MenuEntry.of(MenuSection.AUDIT, 50, "analysis.times", "/audit/times").onlyFor(Role.AUDITOR);
+        return MenuEntry.of(MenuSection.AUDIT, 50, "analysis.times", "/audit/times")
+                .onlyFor(Role.AUDITOR);
     }
 
     @Bean
     MenuEntry versionsMenuEntry() {
-        return MenuEntry.of(MenuSection.AUDIT, 60, "analysis.versions", "/versions").onlyFor(Role.AUDITOR);
+        return MenuEntry.of(MenuSection.AUDIT, 60, "analysis.versions", "/versions")
+                .onlyFor(Role.AUDITOR);
     }
 
     @Bean
@@ -46,6 +51,8 @@ class AssuranceMenu {
 
     @Bean
     SectionPage proofSectionPage(RoundAccess rounds) {
-        return SectionPage.of(InitiativeSection.HISTORY, 30, "proof.offer.title", "/proof").when(Reader::seesWork).when(reader -> !rounds.areClosed(reader.initiative().id()));
+        return SectionPage.of(InitiativeSection.HISTORY, 30, "proof.offer.title", "/proof")
+                .when(Reader::seesWork)
+                .when(reader -> !rounds.areClosed(reader.initiative().id()));
     }
 }

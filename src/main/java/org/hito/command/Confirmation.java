@@ -18,7 +18,8 @@ import org.springframework.util.MultiValueMap;
  * @param path where the input is sent
  * @param back where the user returns without confirming
  */
-public record Confirmation(String key, @Nullable String subject, String path, String back, Map<String, List<String>> input) {
+public record Confirmation(
+        String key, @Nullable String subject, String path, String back, Map<String, List<String>> input) {
 
     public static final String PARAMETER = "_confirmed";
     static final String VIEW = "form/confirmation";
@@ -33,7 +34,10 @@ public record Confirmation(String key, @Nullable String subject, String path, St
     public static Optional<String> pending(AnnotatedElement action, MultiValueMap<String, String> input) {
         return Optional.ofNullable(action.getAnnotation(Irreversible.class))
                 .filter(it -> !"true".equals(input.getFirst(PARAMETER)))
-                .filter(it -> it.field().isEmpty() || input.getOrDefault(it.field(), List.of()).stream().map(String::strip).anyMatch(it.option()::equals))
+                .filter(it -> it.field().isEmpty()
+                        || input.getOrDefault(it.field(), List.of()).stream()
+                                .map(String::strip)
+                                .anyMatch(it.option()::equals))
                 .map(Irreversible::value);
     }
 

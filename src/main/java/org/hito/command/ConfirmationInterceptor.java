@@ -34,12 +34,16 @@ class ConfirmationInterceptor implements HandlerInterceptor, WebMvcConfigurer {
     }
 
     @Override
-    public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) throws ModelAndViewDefiningException {
+    public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler)
+            throws ModelAndViewDefiningException {
         if (request.getMethod().equals("POST") && handler instanceof HandlerMethod method) {
             String pattern = String.valueOf(request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE));
-            Optional<Confirmation> question = commandAt(pattern).flatMap(it -> ofCommand(it, request)).or(() -> ofMethod(method, pattern, request));
+            Optional<Confirmation> question = commandAt(pattern)
+                    .flatMap(it -> ofCommand(it, request))
+                    .or(() -> ofMethod(method, pattern, request));
             if (question.isPresent()) {
-                throw new ModelAndViewDefiningException(new ModelAndView(Confirmation.VIEW, Confirmation.ATTRIBUTE, question.get()));
+                throw new ModelAndViewDefiningException(
+                        new ModelAndView(Confirmation.VIEW, Confirmation.ATTRIBUTE, question.get()));
             }
         }
         return true;
@@ -53,19 +57,26 @@ class ConfirmationInterceptor implements HandlerInterceptor, WebMvcConfigurer {
     }
 
     private static <S> Optional<Confirmation> ofCommand(CommandDefinition<S, ?> command, HttpServletRequest request) {
-        return Confirmation.pending(command.type(), Target.of(request).parameters()).map(key -> {
-            Route route = Objects.requireNonNull(command.page());
-            Target target = route.target(request);
-            S subject = command.subjects().find(target);
-            command.command().permission(subject).require();
-            return new Confirmation(key, command.subjects().title(subject), target.expand(route.path()), command.back(subject, target).path(), target.parameters());
-        });
+        return Confirmation.pending(command.type(), Target.of(request).parameters())
+                .map(key -> {
+                    Route route = Objects.requireNonNull(command.page());
+                    Target target = route.target(request);
+                    S subject = command.subjects().find(target);
+                    command.command().permission(subject).require();
+                    return new Confirmation(
+                            key,
+                            command.subjects().title(subject),
+                            target.expand(route.path()),
+                            command.back(subject, target).path(),
+                            target.parameters());
+                });
     }
 
     /** Without a subject, the way back leads to the list that precedes the first path variable. */
     private static Optional<Confirmation> ofMethod(HandlerMethod method, String pattern, HttpServletRequest request) {
         Target target = Target.of(request);
         return Confirmation.pending(method.getMethod(), target.parameters())
-                .map(key -> new Confirmation(key, null, target.expand(pattern), pattern.replaceFirst("/\\{.*", ""), target.parameters()));
+                .map(key -> new Confirmation(
+                        key, null, target.expand(pattern), pattern.replaceFirst("/\\{.*", ""), target.parameters()));
     }
 }

@@ -1,17 +1,15 @@
 package org.hito.dashboard;
 
-import org.hito.operation.year.VisibleYears;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.initiative.ClosedDossiers;
 import org.hito.initiative.Initiative;
-import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.RunningYear;
 import org.hito.operation.year.RunningYears;
+import org.hito.operation.year.VisibleYears;
 import org.hito.results.reading.ReadIndicator;
 import org.hito.results.reading.ReadIndicators;
 import org.hito.results.reading.Reading;
@@ -51,7 +49,9 @@ public class OperatingSummary {
 
     /** Empty during creation and after closing. The caller has checked that the reader sees the initiative. */
     public Optional<View> of(Initiative initiative) {
-        if (initiative.phase() != null || initiative.status() == InitiativeStatus.REGISTERED || !initiative.status().open()) {
+        if (initiative.phase() != null
+                || initiative.status() == InitiativeStatus.REGISTERED
+                || !initiative.status().open()) {
             return Optional.empty();
         }
         UUID id = initiative.id();
@@ -65,7 +65,9 @@ public class OperatingSummary {
                         .sorted(Comparator.comparing(it -> WORST_FIRST.indexOf(it.reading())))
                         .limit(INDICATORS)
                         .toList(),
-                readings.stream().filter(it -> it.reading() == Reading.ON_COURSE).count(),
+                readings.stream()
+                        .filter(it -> it.reading() == Reading.ON_COURSE)
+                        .count(),
                 readings.size()));
     }
 

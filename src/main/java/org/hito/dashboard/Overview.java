@@ -133,7 +133,9 @@ public class Overview {
     }
 
     private Figures figures(Initiative initiative) {
-        long participants = actors.of(initiative.id()).stream().filter(RegisteredActor::takesPart).count();
+        long participants = actors.of(initiative.id()).stream()
+                .filter(RegisteredActor::takesPart)
+                .count();
         return new Figures(participants, documents.count(initiative.id()), days(initiative));
     }
 

@@ -130,7 +130,9 @@ public class StartPage {
             History history,
             InitiativeHistory sentences,
             JdbcClient jdbc,
-            Clock clock, Deadlines deadlines, CommunityCalendar calendar) {
+            Clock clock,
+            Deadlines deadlines,
+            CommunityCalendar calendar) {
         this.people = people;
         this.tasks = tasks;
         this.notices = notices;
@@ -159,7 +161,8 @@ public class StartPage {
                 tasks.page(null, MyTasks.Scope.BOTH, null, TASKS),
                 notices.mine(TASKS),
                 awaited.mine(),
-                deadlines.pending(new Deadlines.Filter(null, null, calendar.today().plusDays(DAYS_AHEAD)), null, LINES),
+                deadlines.pending(
+                        new Deadlines.Filter(null, null, calendar.today().plusDays(DAYS_AHEAD)), null, LINES),
                 mine,
                 mine.size() < LINES ? 0 : initiatives.countOfMine(PageLimit.MAX) - LINES,
                 directed(person, mine),

@@ -126,7 +126,9 @@ public final class FormSchema {
         ObjectNode copy = json();
         ObjectNode properties = component(copy, path).withObjectProperty("properties");
         if (Set.copyOf(units.values()).size() == 1) {
-            properties.put(properties.has(FormField.CURRENCY) ? FormField.CURRENCY : FormField.UNIT, units.values().iterator().next());
+            properties.put(
+                    properties.has(FormField.CURRENCY) ? FormField.CURRENCY : FormField.UNIT,
+                    units.values().iterator().next());
         } else {
             properties.put(FormField.UNIT_CHOICE, choice);
             units.forEach((option, unit) -> properties.put(FormField.UNIT_OF_OPTION + option, unit));

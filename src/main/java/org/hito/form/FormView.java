@@ -18,7 +18,12 @@ import tools.jackson.databind.node.ObjectNode;
  * @param grids the lists that are shown as grids, by key
  */
 public record FormView(
-        String id, String title, List<ViewNode> nodes, List<ErrorLine> summary, Map<String, Known> known, Map<String, GridView> grids) {
+        String id,
+        String title,
+        List<ViewNode> nodes,
+        List<ErrorLine> summary,
+        Map<String, Known> known,
+        Map<String, GridView> grids) {
     /** So many questions, without those that are folded away, are more than people see through on one page. */
     private static final int LONG = 18;
 

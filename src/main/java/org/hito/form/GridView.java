@@ -26,6 +26,7 @@ public record GridView(Map<Integer, Verdict> verdicts, @Nullable ImportReport re
 
     /** The number of rows with each verdict. */
     public Map<String, Long> totals() {
-        return verdicts.values().stream().collect(Collectors.groupingBy(Verdict::label, TreeMap::new, Collectors.counting()));
+        return verdicts.values().stream()
+                .collect(Collectors.groupingBy(Verdict::label, TreeMap::new, Collectors.counting()));
     }
 }

@@ -67,10 +67,7 @@ final class ParameterReader {
             } else {
                 taken.add(name);
                 ParameterValue.of(
-                                field,
-                                values(name),
-                                params.containsKey(name) || shown.contains(name),
-                                unit(field, at))
+                                field, values(name), params.containsKey(name) || shown.contains(name), unit(field, at))
                         .ifPresent(value -> data.set(field.key(), value));
             }
         }
@@ -115,7 +112,10 @@ final class ParameterReader {
     private String unit(FormField field, String at) {
         String choice = field.properties().get(FormField.UNIT_CHOICE);
         if (choice != null) {
-            return values(at + choice).stream().findFirst().map(field.unitsByOption()::get).orElse("");
+            return values(at + choice).stream()
+                    .findFirst()
+                    .map(field.unitsByOption()::get)
+                    .orElse("");
         }
         return field.money() ? currency(field, at) : field.properties().getOrDefault(FormField.UNIT, "");
     }

@@ -96,7 +96,8 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
                                 .matching("it.display_name || ' ' || it.username")
                                 .withoutInitiative()
                                 .noting("username")
-                                .visibleIf(scope -> String.valueOf(people.current().has(Role.ADMINISTRATOR))))
+                                .visibleIf(
+                                        scope -> String.valueOf(people.current().has(Role.ADMINISTRATOR))))
                         .parts("person_role", "person_access")
                         .events(
                                 "identity.firm-account-changed",

@@ -32,7 +32,8 @@ public class InitiativeFrames {
             Moments moments,
             LastDays lastDays,
             ClosedDossiers closedDossiers,
-            EndDecided endDecided, ObjectProvider<SectionPage> pages) {
+            EndDecided endDecided,
+            ObjectProvider<SectionPage> pages) {
         this.access = access;
         this.people = people;
         this.moments = moments;

@@ -35,7 +35,8 @@ public final class InitiativeMenu {
     /** The pages of the section that contains this path. */
     public List<Link> pages(String path) {
         return pageAt(path).stream()
-                .flatMap(current -> visible(current.section()).map(page -> new Link(url(page), page.label(), page.equals(current))))
+                .flatMap(current ->
+                        visible(current.section()).map(page -> new Link(url(page), page.label(), page.equals(current))))
                 .toList();
     }
 

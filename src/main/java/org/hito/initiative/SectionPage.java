@@ -10,7 +10,12 @@ import java.util.function.Predicate;
  * @param order position within the section; smaller comes first
  * @param label message key
  */
-public record SectionPage(InitiativeSection section, int order, String label, Function<Initiative, String> url, Predicate<Reader> condition) {
+public record SectionPage(
+        InitiativeSection section,
+        int order,
+        String label,
+        Function<Initiative, String> url,
+        Predicate<Reader> condition) {
 
     /** The current user's relation to an initiative. */
     public record Reader(Initiative initiative, InitiativeAccess.Sight sight, boolean recused) {

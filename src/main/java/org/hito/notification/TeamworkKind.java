@@ -35,13 +35,16 @@ class TeamworkKind implements NoticeKind {
 
     @EventListener
     void on(ColleaguesAddressed event) {
-        outbox.put(this, UUID.randomUUID().toString(), Map.of(
-                "event", event.event(),
-                "initiative", event.initiative().toString(),
-                "to", event.recipients().stream().map(UUID::toString).collect(Collectors.joining(",")),
-                "sender", event.sender(),
-                "title", event.title(),
-                "path", event.path()));
+        outbox.put(
+                this,
+                UUID.randomUUID().toString(),
+                Map.of(
+                        "event", event.event(),
+                        "initiative", event.initiative().toString(),
+                        "to", event.recipients().stream().map(UUID::toString).collect(Collectors.joining(",")),
+                        "sender", event.sender(),
+                        "title", event.title(),
+                        "path", event.path()));
     }
 
     @Override

@@ -13,12 +13,15 @@ class OperationMenu {
 
     @Bean
     SectionPage annualPlanSectionPage() {
-        return SectionPage.of(InitiativeSection.PLAN, 10, "initiative.tab.years", "/years").when(reader -> reader.initiative().hasOperated()).when(Reader::seesDossier);
+        return SectionPage.of(InitiativeSection.PLAN, 10, "initiative.tab.years", "/years")
+                .when(reader -> reader.initiative().hasOperated())
+                .when(Reader::seesDossier);
     }
 
     @Bean
     SectionPage communicationsSectionPage() {
-        return SectionPage.of(InitiativeSection.PLAN, 50, "menu.initiative.communications", "/communications").when(reader -> reader.initiative().hasOperated());
+        return SectionPage.of(InitiativeSection.PLAN, 50, "menu.initiative.communications", "/communications")
+                .when(reader -> reader.initiative().hasOperated());
     }
 
     @Bean
@@ -28,7 +31,11 @@ class OperationMenu {
 
     @Bean
     SectionPage agreementSectionPage() {
-        return SectionPage.of(InitiativeSection.GOVERNANCE, 50, "menu.initiative.agreement", "/agreement").when(reader -> reader.initiative().milestone(Phase.STRUCTURING).status().approved());
+        return SectionPage.of(InitiativeSection.GOVERNANCE, 50, "menu.initiative.agreement", "/agreement")
+                .when(reader -> reader.initiative()
+                        .milestone(Phase.STRUCTURING)
+                        .status()
+                        .approved());
     }
 
     @Bean

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  * @param roles who sees the entry; empty for everybody who is signed in, except guests
  * @param related other paths whose pages belong to this entry
  */
-public record MenuEntry(MenuSection section, int order, String label, String path, Set<String> roles, List<String> related) {
+public record MenuEntry(
+        MenuSection section, int order, String label, String path, Set<String> roles, List<String> related) {
 
     public static MenuEntry of(MenuSection section, int order, String label, String path) {
         return new MenuEntry(section, order, label, path, Set.of(), List.of());

@@ -14,7 +14,8 @@ class PublicationMenu {
 
     @Bean
     MenuEntry communitiesMenuEntry() {
-        return MenuEntry.of(MenuSection.INITIATIVES, 30, "publication.network.menu", "/communities").onlyFor(Role.ADMINISTRATOR, Role.AUDITOR, Role.DIRECTOR);
+        return MenuEntry.of(MenuSection.INITIATIVES, 30, "publication.network.menu", "/communities")
+                .onlyFor(Role.ADMINISTRATOR, Role.AUDITOR, Role.DIRECTOR);
     }
 
     @Bean

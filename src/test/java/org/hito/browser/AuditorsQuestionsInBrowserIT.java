@@ -156,7 +156,10 @@ class AuditorsQuestionsInBrowserIT {
         follow("Cambios en formularios y diagramas");
         follow("Aprobación por el consejo");
         assertThat(auditor.text())
-                .contains("Diagrama de la versión 1", "vigente desde el inicio", "No hay una versión anterior para comparar");
+                .contains(
+                        "Diagrama de la versión 1",
+                        "vigente desde el inicio",
+                        "No hay una versión anterior para comparar");
     }
 
     @Test

@@ -37,17 +37,23 @@ class HelpPagesIT {
     void aGuideHasItsStepsAndScreenshotInBothLanguages(Guide guide) {
         Scene scene = scene(guide);
         for (String language : List.of("es", "en")) {
-            try (Visitor visitor = Visitor.withSession(port, new Screen(language, ColorScheme.LIGHT, 1280, true), as.session(scene.user()))) {
+            try (Visitor visitor = Visitor.withSession(
+                    port, new Screen(language, ColorScheme.LIGHT, 1280, true), as.session(scene.user()))) {
                 visitor.page.setViewportSize(1280, 800);
                 visitor.open(scene.path());
                 if (Boolean.getBoolean("docs.write")) {
-                    visitor.page.screenshot(new Page.ScreenshotOptions().setPath(IMAGES.resolve(guide.screenshot(language))));
+                    visitor.page.screenshot(
+                            new Page.ScreenshotOptions().setPath(IMAGES.resolve(guide.screenshot(language))));
                     continue;
                 }
                 visitor.open("/help").press("main a[href='" + guide.path() + "']");
 
-                assertThat(visitor.page.locator("main section:has(li)").count()).isEqualTo(guide.topics().size());
-                assertThat(visitor.page.locator("main img").evaluate("image => image.decode().then(() => image.naturalWidth)")).isEqualTo(1280);
+                assertThat(visitor.page.locator("main section:has(li)").count())
+                        .isEqualTo(guide.topics().size());
+                assertThat(visitor.page
+                                .locator("main img")
+                                .evaluate("image => image.decode().then(() => image.naturalWidth)"))
+                        .isEqualTo(1280);
                 visitor.mustBeSound();
             }
         }
@@ -55,7 +61,13 @@ class HelpPagesIT {
 
     private Scene scene(Guide guide) {
         return switch (guide) {
-            case DIRECTOR -> new Scene("director", "/initiatives/" + jdbc.queryForObject("SELECT id::text FROM initiative WHERE demo AND name = 'Energía Eléctrica'", String.class));
+            case DIRECTOR ->
+                new Scene(
+                        "director",
+                        "/initiatives/"
+                                + jdbc.queryForObject(
+                                        "SELECT id::text FROM initiative WHERE demo AND name = 'Energía Eléctrica'",
+                                        String.class));
             case COUNCIL -> new Scene("council4", "/");
             case SECRETARY -> new Scene("secretary", "/councils");
             case AUDITOR -> new Scene("auditor", "/audit");

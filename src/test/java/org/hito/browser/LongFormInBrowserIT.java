@@ -87,8 +87,11 @@ class LongFormInBrowserIT {
             director.page.fill("textarea[name=businessCapacityGrounds]", "");
             director.press(NEXT);
             assertThat(director.page.locator("#f-firmCount-error").innerText()).isEqualTo("Escriba 0 o más");
-            assertThat(director.page.locator("#f-businessCapacityGrounds-error").innerText()).isEqualTo("Responda esta pregunta");
-            director.page.fill("textarea[name=businessCapacityGrounds]", "Hay empresas líderes y proveedores suficientes en la región.");
+            assertThat(director.page.locator("#f-businessCapacityGrounds-error").innerText())
+                    .isEqualTo("Responda esta pregunta");
+            director.page.fill(
+                    "textarea[name=businessCapacityGrounds]",
+                    "Hay empresas líderes y proveedores suficientes en la región.");
             director.page.fill("input[name=firmCount]", "muchas");
             director.press(NEXT);
             assertThat(director.page.evaluate("document.activeElement.name")).isEqualTo("firmCount");
@@ -127,17 +130,19 @@ class LongFormInBrowserIT {
             Answers.submit(director.open(task(initiative)), SEND);
             director.open(task(initiative));
 
-            director.page.locator("[name='actors[0].name']").evaluate(
-                    """
+            director.page
+                    .locator("[name='actors[0].name']")
+                    .evaluate(
+                            """
                     (field, text) => {
                       const clipboardData = new DataTransfer();
                       clipboardData.setData("text/plain", text);
                       field.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
                     }
                     """,
-                    IntStream.range(0, 40)
-                            .mapToObj(it -> "Zincados " + it + "\tEmpresa\tBello\tInfraestructura\tSí")
-                            .collect(Collectors.joining("\n")));
+                            IntStream.range(0, 40)
+                                    .mapToObj(it -> "Zincados " + it + "\tEmpresa\tBello\tInfraestructura\tSí")
+                                    .collect(Collectors.joining("\n")));
             director.page.waitForSelector("#f-actors-totals:has-text('Elegible: 40')");
             assertThat(director.page.locator(".hf-grid").boundingBox().height).isLessThan(2400);
 

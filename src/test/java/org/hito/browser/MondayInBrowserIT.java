@@ -56,7 +56,8 @@ class MondayInBrowserIT {
                     .as("money received of what was promised, spent and needed")
                     .containsPattern("[\\d.,]+( M| mil)? de [\\d.,]+.* COP\\s+.*gastado.*necesit");
 
-            String inCreation = jdbc.queryForObject("SELECT id::text FROM initiative WHERE demo AND name LIKE 'Turismo%'", String.class);
+            String inCreation = jdbc.queryForObject(
+                    "SELECT id::text FROM initiative WHERE demo AND name LIKE 'Turismo%'", String.class);
             click(director, "/initiatives/" + inCreation, "/dossier", "/plan");
             director.page.fill("#plan-days", "15");
             director.press("form:has(#plan-days) button");
@@ -69,8 +70,7 @@ class MondayInBrowserIT {
                     .isPositive();
 
             click(director, "/reports");
-            Download report =
-                    director.page.waitForDownload(() -> director.page.click("main button[value=pdf]"));
+            Download report = director.page.waitForDownload(() -> director.page.click("main button[value=pdf]"));
             assertThat(report.suggestedFilename()).endsWith(".pdf");
         }
     }

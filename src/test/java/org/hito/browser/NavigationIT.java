@@ -79,7 +79,9 @@ class NavigationIT {
         String link = "/sessions/" + session.get("id");
         String place = (String) session.get("place");
 
-        assertThat(html("director", council)).contains(place, "sessions-restricted").doesNotContain(link);
+        assertThat(html("director", council))
+                .contains(place, "sessions-restricted")
+                .doesNotContain(link);
         assertThat(html("chair", council)).contains(link).doesNotContain("sessions-restricted");
         assertThat(html("admin", council)).doesNotContain(place, link);
     }
@@ -87,16 +89,21 @@ class NavigationIT {
     @Test
     void aDecisionAndItsVoteAreOnePage() {
         PlainVisitor chair = visitor("chair").open("/councils");
-        String decision = chair.links("lines").stream().filter(link -> link.startsWith("/decisions/")).findFirst().orElseThrow();
+        String decision = chair.links("lines").stream()
+                .filter(link -> link.startsWith("/decisions/"))
+                .findFirst()
+                .orElseThrow();
 
         assertThat(html("chair", decision)).contains("id=\"roll-title\"", "id=\"review\"");
-        assertThat(chair.open(decision).content()).isEqualTo(chair.open(decision.replace("decisions", "rounds")).content());
+        assertThat(chair.open(decision).content())
+                .isEqualTo(chair.open(decision.replace("decisions", "rounds")).content());
         assertThat(html("admin", "/councils")).doesNotContain("/decisions/", "/rounds/", "/minutes/", "/initiatives/");
     }
 
     @Test
     void theHomePageShowsPendingWorkBeforeInitiatives() {
-        assertThat(html("director", "/")).containsSubsequence("id=\"tasks-title\"", "id=\"attention-title\"", "data-level=\"OFF_TRACK\"");
+        assertThat(html("director", "/"))
+                .containsSubsequence("id=\"tasks-title\"", "id=\"attention-title\"", "data-level=\"OFF_TRACK\"");
     }
 
     @Test
@@ -127,7 +134,8 @@ class NavigationIT {
     }
 
     private String initiative(String name) {
-        return "/initiatives/" + jdbc.queryForObject("SELECT id FROM initiative WHERE demo AND name = ?", UUID.class, name);
+        return "/initiatives/"
+                + jdbc.queryForObject("SELECT id FROM initiative WHERE demo AND name = ?", UUID.class, name);
     }
 
     private PlainVisitor visitor(String user) {

@@ -103,8 +103,11 @@ final class PlainVisitor {
         assertThat(take(form.filled(request(at.resolve(form.target())), action)))
                 .as(form.target())
                 .isIn(200, 422);
-        return all(page, "form").filter(it -> "confirmation".equals(it.getAttributeValue("id"))).findFirst()
-                .map(it -> send(new PlainForm(it), "")).orElse(this);
+        return all(page, "form")
+                .filter(it -> "confirmation".equals(it.getAttributeValue("id")))
+                .findFirst()
+                .map(it -> send(new PlainForm(it), ""))
+                .orElse(this);
     }
 
     /** What is said to be wrong, empty if nothing is. */

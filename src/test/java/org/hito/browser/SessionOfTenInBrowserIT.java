@@ -152,7 +152,8 @@ class SessionOfTenInBrowserIT {
         assertThat(point(words, 4)).contains("A favor (3): member0, member3, member4.");
         assertThat(point(words, 5))
                 .contains("Plaza Mayor (1): member2. Itagüí (3): member0, member1, member3. Rionegro (1): member4.");
-        assertThat(point(words, 6)).contains("presenta Ana Gómez", "El Consejo se dio por informado, con 5 miembros presentes.");
+        assertThat(point(words, 6))
+                .contains("presenta Ana Gómez", "El Consejo se dio por informado, con 5 miembros presentes.");
         assertThat(point(words, 7)).contains("Nadie se opuso a aprobarlo.");
         assertThat(point(words, 8))
                 .contains("Votación secreta. A favor: 4. En contra: 1.")

@@ -94,17 +94,24 @@ class CommandRoutesTest {
         assertThat(commands.all())
                 .filteredOn(it -> !it.type().isAnnotationPresent(Irreversible.class))
                 .extracting(it -> it.type().getSimpleName())
-                .filteredOn(it -> it.matches("(CallOff|Cancel|Close|Discard|Drop|End|Erase|Merge|Remove|Reset|Retire|Revoke|Waive|Withdraw|WriteOff)[A-Z].*"))
+                .filteredOn(
+                        it -> it.matches(
+                                "(CallOff|Cancel|Close|Discard|Drop|End|Erase|Merge|Remove|Reset|Retire|Revoke|Waive|Withdraw|WriteOff)[A-Z].*"))
                 .containsExactlyInAnyOrder("RemoveCommunity", "RemoveGuest", "RemovePaper", "WithdrawProposal");
     }
 
     @Test
     void everyConfirmationNamesItsActionAndItsEffect(@Autowired ApplicationContext context) {
-        assertThat(context.getBeanNamesForAnnotation(Irreversible.class)).isNotEmpty().allSatisfy(bean -> {
-            String key = context.findAnnotationOnBean(bean, Irreversible.class).value();
-            assertThat(messages.getMessage(key, null, null, Locale.ENGLISH)).isNotBlank();
-            assertThat(messages.getMessage(key + ".effect", null, null, Locale.ENGLISH)).isNotBlank();
-        });
+        assertThat(context.getBeanNamesForAnnotation(Irreversible.class))
+                .isNotEmpty()
+                .allSatisfy(bean -> {
+                    String key = context.findAnnotationOnBean(bean, Irreversible.class)
+                            .value();
+                    assertThat(messages.getMessage(key, null, null, Locale.ENGLISH))
+                            .isNotBlank();
+                    assertThat(messages.getMessage(key + ".effect", null, null, Locale.ENGLISH))
+                            .isNotBlank();
+                });
     }
 
     @Test

@@ -496,7 +496,9 @@ class TamperedDatabaseIT {
             try {
                 String page = page("auditor", path);
                 String told = told(path);
-                if (!page.contains("contiene el valor desconocido «FOO»") || !page.contains("En el historial figura") || !told.contains("FOO")) {
+                if (!page.contains("contiene el valor desconocido «FOO»")
+                        || !page.contains("En el historial figura")
+                        || !told.contains("FOO")) {
                     wrong.add(line + " is not told: " + path);
                 }
             } catch (Exception | AssertionError failed) {
@@ -676,7 +678,8 @@ class TamperedDatabaseIT {
                                 + " FROM act_re_camformdef WHERE key_ = 'vote-on-milestone' ORDER BY version_ DESC LIMIT 1")
                 .split(" ");
         String version = "/versions?of=" + found[0];
-        assertThat(page("auditor", version)).contains("En el historial figura «Votar el asunto, versión ", "Ver el registro");
+        assertThat(page("auditor", version))
+                .contains("En el historial figura «Votar el asunto, versión ", "Ver el registro");
         assertThat(records.compare())
                 .extracting(Difference::kind, Difference::field, Difference::path)
                 .containsExactly(tuple("model", "sha256", version));
@@ -830,7 +833,8 @@ class TamperedDatabaseIT {
             assertThat(page("auditor", "/audit/verification"))
                     .doesNotContain("differences-title")
                     .contains("No aparecía al buscar su contenido en la auditoría.");
-            assertThat(page("auditor", "/audit/alarms")).contains("No aparecía al buscar su contenido en la auditoría.");
+            assertThat(page("auditor", "/audit/alarms"))
+                    .contains("No aparecía al buscar su contenido en la auditoría.");
         }
     }
 

@@ -80,7 +80,9 @@ class SealedFilesTest {
                 .doesNotContain("\"intact\":true");
 
         jdbc.update("DELETE FROM document WHERE id = ?::uuid", file);
-        assertThat(page(200, chair, dossier)).contains(DIFFERS, "se eliminó fuera de Hito").doesNotContain(EQUAL);
+        assertThat(page(200, chair, dossier))
+                .contains(DIFFERS, "se eliminó fuera de Hito")
+                .doesNotContain(EQUAL);
     }
 
     private String page(int status, UUID person, String path) throws Exception {

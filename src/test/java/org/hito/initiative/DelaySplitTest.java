@@ -32,6 +32,7 @@ class DelaySplitTest {
 
     @Test
     void aDateBeforeTheExpectedOneAddsNothing() {
-        assertThat(DelaySplit.of(PLANNED, PLANNED.plusWeeks(2), PLANNED.plusWeeks(1), days)).isEmpty();
+        assertThat(DelaySplit.of(PLANNED, PLANNED.plusWeeks(2), PLANNED.plusWeeks(1), days))
+                .isEmpty();
     }
 }

@@ -50,7 +50,8 @@ class UnknownStateTest {
         asOwner(change.formatted("NONE_OF_THEM", was));
         String page = "/initiatives/" + id;
         try {
-            assertThat(page(scene.person("auditor", "AUDITOR"), page)).contains("NONE_OF_THEM", "En el historial figura");
+            assertThat(page(scene.person("auditor", "AUDITOR"), page))
+                    .contains("NONE_OF_THEM", "En el historial figura");
             for (String it : List.of("", "/history", "/dossier", "/actors", "/council", "/projects", "/diagram")) {
                 assertThat(page(stage.director(), page + it)).as(it).doesNotContain("NONE_OF_THEM");
             }

@@ -12,7 +12,8 @@ import org.springframework.web.util.HtmlUtils;
 /** Pages ask before an irreversible action, without script. */
 class ConfirmationTest extends ProjectJourney {
 
-    private static final Pattern HIDDEN = Pattern.compile("<input type=\"hidden\" name=\"(?!_csrf)([^\"]+)\" value=\"([^\"]*)\"");
+    private static final Pattern HIDDEN =
+            Pattern.compile("<input type=\"hidden\" name=\"(?!_csrf)([^\"]+)\" value=\"([^\"]*)\"");
     private static final String GROUNDS = "Sin \"aliado\" <b>local</b>";
 
     @Test
@@ -35,7 +36,15 @@ class ConfirmationTest extends ProjectJourney {
     void otherOptionsDoNotAsk() {
         String id = propose(Map.of());
 
-        submitPage(302, "/tasks/" + tasks("director", id).get(0).path("id").asString(), "_confirmed", "", "decision", "GO", "grounds", GROUNDS);
+        submitPage(
+                302,
+                "/tasks/" + tasks("director", id).get(0).path("id").asString(),
+                "_confirmed",
+                "",
+                "decision",
+                "GO",
+                "grounds",
+                GROUNDS);
 
         assertThat(project(id).path("gate").asString()).isEqualTo("G1");
     }
@@ -57,7 +66,17 @@ class ConfirmationTest extends ProjectJourney {
         String indicator = "/indicators/" + defineIndicator("Ventas", "%");
         String path = indicator + "/baseline";
 
-        String question = submitPage(200, path, "_confirmed", "", "baseline", "7,25 %", "baselineDate", today(), "baselineSource", "Censo propio");
+        String question = submitPage(
+                200,
+                path,
+                "_confirmed",
+                "",
+                "baseline",
+                "7,25 %",
+                "baselineDate",
+                today(),
+                "baselineSource",
+                "Censo propio");
 
         assertThat(page("director", indicator)).doesNotContain("7,25");
         confirm(path, question);
@@ -69,6 +88,12 @@ class ConfirmationTest extends ProjectJourney {
         int start = page.indexOf("id=\"confirmation\"");
         String form = page.substring(start, page.indexOf("</form>", start));
         assertThat(form).contains("action=\"" + path + "\"", "name=\"_csrf\"", "name=\"_confirmed\" value=\"true\"");
-        submitPage(302, path, HIDDEN.matcher(form).results().flatMap(it -> Stream.of(it.group(1), HtmlUtils.htmlUnescape(it.group(2)))).toArray(String[]::new));
+        submitPage(
+                302,
+                path,
+                HIDDEN.matcher(form)
+                        .results()
+                        .flatMap(it -> Stream.of(it.group(1), HtmlUtils.htmlUnescape(it.group(2))))
+                        .toArray(String[]::new));
     }
 }

@@ -34,18 +34,28 @@ class DeadlinesTest extends ProjectJourney {
 
     @Test
     void overdueActionsAndPledgesAreInTheCalendarTheFeedAndThePendingWork() {
-        String energy = jdbc.queryForObject("SELECT id::text FROM initiative WHERE demo AND name = 'Energía Eléctrica'", String.class);
+        String energy = jdbc.queryForObject(
+                "SELECT id::text FROM initiative WHERE demo AND name = 'Energía Eléctrica'", String.class);
         List<JsonNode> overdue = items("director", "/api/inbox?due=OVERDUE&initiative=" + energy).stream()
-                .filter(it -> Set.of("ACTION", "PLEDGE").contains(it.path("type").asString()))
+                .filter(it ->
+                        Set.of("ACTION", "PLEDGE").contains(it.path("type").asString()))
                 .toList();
         List<String> urls = texts(overdue, "url");
-        String address = client.ask("director", "POST", "/api/calendar/address").must(201).body().path("address").asString();
-        String feed = client.anonymous("GET", address.substring(address.indexOf("/calendar/"))).must(200).raw().body();
+        String address = client.ask("director", "POST", "/api/calendar/address")
+                .must(201)
+                .body()
+                .path("address")
+                .asString();
+        String feed = client.anonymous("GET", address.substring(address.indexOf("/calendar/")))
+                .must(200)
+                .raw()
+                .body();
 
         assertThat(texts(overdue, "type")).contains("ACTION", "PLEDGE");
         for (JsonNode item : overdue) {
             String day = item.path("due").asString();
-            assertThat(texts(items("director", "/api/calendar?from=" + day + "&to=" + day), "path")).containsOnlyOnce(item.path("url").asString());
+            assertThat(texts(items("director", "/api/calendar?from=" + day + "&to=" + day), "path"))
+                    .containsOnlyOnce(item.path("url").asString());
         }
         assertThat(page("director", "/calendar?allOverdue=true")).contains(urls);
         assertThat(page("director", "/inbox?due=OVERDUE&initiative=" + energy)).contains(urls);
@@ -54,9 +64,27 @@ class DeadlinesTest extends ProjectJourney {
 
     @Test
     void aPledgeIsPendingUntilAllOfItIsReceived() {
-        Map<String, Object> data = Map.of("initiative", initiative, "contributor", "Fundación " + UUID.randomUUID(), "project", "INITIATIVE",
-                "source", "COOPERATION", "form", "CASH", "amount", 1000, "currency", "COP", "due", days.today().plusDays(10).toString(), "purpose", "Estudios");
-        String pledge = "/contributions/" + post("/api/contributions", data).must(201).body().path("id").asString();
+        Map<String, Object> data = Map.of(
+                "initiative",
+                initiative,
+                "contributor",
+                "Fundación " + UUID.randomUUID(),
+                "project",
+                "INITIATIVE",
+                "source",
+                "COOPERATION",
+                "form",
+                "CASH",
+                "amount",
+                1000,
+                "currency",
+                "COP",
+                "due",
+                days.today().plusDays(10).toString(),
+                "purpose",
+                "Estudios");
+        String pledge = "/contributions/"
+                + post("/api/contributions", data).must(201).body().path("id").asString();
         String pending = "/api/inbox?type=PLEDGE&initiative=" + initiative;
         Map<String, Object> half = Map.of("day", today(), "amount", 500, "concept", "Desembolso");
 
@@ -75,19 +103,22 @@ class DeadlinesTest extends ProjectJourney {
     void confidentialKindsStayWithTheTeamAndAuditors() {
         assertThat(texts(calendar("auditor"), "type")).contains("PAYMENT", "ACTION", "MEASUREMENT");
         assertThat(texts(calendar("council1"), "type")).contains("ACTION").doesNotContain("PAYMENT", "TODO");
-        assertThat(texts(calendar("admin"), "type")).doesNotContain("PAYMENT", "DELIVERABLE", "ACTION", "MEASUREMENT", "PLEDGE");
+        assertThat(texts(calendar("admin"), "type"))
+                .doesNotContain("PAYMENT", "DELIVERABLE", "ACTION", "MEASUREMENT", "PLEDGE");
     }
 
     /** The demonstration has no open deliverable in a running project, so this test opens all of them and rolls back. */
     @Test
-    void onlyDeliverablesOfProjectsInExecutionAreDue(@Autowired Deadlines deadlines, @Autowired CurrentActor actor, @Autowired TransactionTemplate transaction) {
+    void onlyDeliverablesOfProjectsInExecutionAreDue(
+            @Autowired Deadlines deadlines, @Autowired CurrentActor actor, @Autowired TransactionTemplate transaction) {
         List<LocalDate> day = List.of(days.today().plusYears(100));
         Actor auditor = Actor.person(as.view("auditor").id());
         Actor member = Actor.person(as.view("council1").id());
         transaction.executeWithoutResult(status -> {
             status.setRollbackOnly();
             jdbc.update("UPDATE project_deliverable SET status = 'IN_PROGRESS', due_on = ?", day.get(0));
-            List<String> running = jdbc.queryForList("SELECT '/projects/' || id FROM project WHERE gate = 'G3' AND status = 'ACTIVE'", String.class);
+            List<String> running = jdbc.queryForList(
+                    "SELECT '/projects/' || id FROM project WHERE gate = 'G3' AND status = 'ACTIVE'", String.class);
             List<Deadline> forAuditor = actor.as(auditor, () -> deadlines.within(day, day, PageLimit.MAX));
             List<Deadline> forMember = actor.as(member, () -> deadlines.within(day, day, PageLimit.MAX));
 
@@ -100,18 +131,32 @@ class DeadlinesTest extends ProjectJourney {
     void eachKindOfEntryOpensForItsReader(@Autowired MockMvc mvc) throws Exception {
         for (String person : List.of("director", "secretary", "council1", "advisor1")) {
             Map<String, String> paths = new HashMap<>();
-            calendar(person).forEach(it -> paths.putIfAbsent(it.path("type").asString(), it.path("path").asString()));
+            calendar(person)
+                    .forEach(it -> paths.putIfAbsent(
+                            it.path("type").asString(), it.path("path").asString()));
             assertThat(paths).containsKey("ACTION");
             for (String path : paths.values()) {
-                assertThat(mvc.perform(get(path).with(as.visitor(person))).andReturn().getResponse().getStatus()).as(person + " " + path).isLessThan(400);
+                assertThat(mvc.perform(get(path).with(as.visitor(person)))
+                                .andReturn()
+                                .getResponse()
+                                .getStatus())
+                        .as(person + " " + path)
+                        .isLessThan(400);
             }
         }
     }
 
     @Test
     void aMeasurementIsDueOnTheDayThatItsIndicatorShows() {
-        assertThat(calendar("auditor")).filteredOn(it -> it.path("type").asString().equals("MEASUREMENT")).isNotEmpty()
-                .allSatisfy(it -> assertThat(client.get("auditor", "/api" + it.path("path").asString()).must(200).body().findValue("due")).isEqualTo(it.path("day")));
+        assertThat(calendar("auditor"))
+                .filteredOn(it -> it.path("type").asString().equals("MEASUREMENT"))
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(
+                                client.get("auditor", "/api" + it.path("path").asString())
+                                        .must(200)
+                                        .body()
+                                        .findValue("due"))
+                        .isEqualTo(it.path("day")));
     }
 
     @Test
@@ -120,7 +165,9 @@ class DeadlinesTest extends ProjectJourney {
         List<JsonNode> paged = new ArrayList<>();
         String after = "";
         while (paged.size() < whole.size()) {
-            JsonNode page = client.get("director", "/api/inbox?limit=3&after=" + after).must(200).body();
+            JsonNode page = client.get("director", "/api/inbox?limit=3&after=" + after)
+                    .must(200)
+                    .body();
             page.path("items").forEach(paged::add);
             after = page.path("next").asString("");
         }
@@ -128,11 +175,19 @@ class DeadlinesTest extends ProjectJourney {
     }
 
     private List<JsonNode> calendar(String person) {
-        return items(person, "/api/calendar?from=" + days.today().minusMonths(14) + "&to=" + days.today().plusMonths(9));
+        return items(
+                person,
+                "/api/calendar?from=" + days.today().minusMonths(14) + "&to="
+                        + days.today().plusMonths(9));
     }
 
     private List<JsonNode> items(String person, String path) {
-        return client.get(person, path).must(200).body().path("items").valueStream().toList();
+        return client.get(person, path)
+                .must(200)
+                .body()
+                .path("items")
+                .valueStream()
+                .toList();
     }
 
     private static List<String> texts(List<JsonNode> items, String field) {

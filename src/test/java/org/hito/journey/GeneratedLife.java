@@ -50,7 +50,13 @@ final class GeneratedLife {
     /** One random event, followed by up to 25 days without any. */
     void step() {
         List<Runnable> events = List.of(
-                this::pledge, this::receive, this::measure, this::reportProgress, this::workOnProject, this::workOnProject, this::work);
+                this::pledge,
+                this::receive,
+                this::measure,
+                this::reportProgress,
+                this::workOnProject,
+                this::workOnProject,
+                this::work);
         events.get(random.nextInt(events.size())).run();
         waitDays(random.nextInt(26));
     }
@@ -62,7 +68,8 @@ final class GeneratedLife {
     }
 
     void command(String name) {
-        client.post("director", path + "/" + name, Map.of("grounds", "Cambiaron las prioridades")).must(200);
+        client.post("director", path + "/" + name, Map.of("grounds", "Cambiaron las prioridades"))
+                .must(200);
     }
 
     /** Gets the plan of the first year approved. Its actions start today and end in 90 days. */
@@ -76,8 +83,12 @@ final class GeneratedLife {
     }
 
     private void workUntil(String yearStatus, Runnable work) {
-        for (int round = 0; !read(path + "/years").at("/items/0/status").asString().equals(yearStatus); round++) {
-            assertThat(round).as("rounds of work until the year is " + yearStatus).isLessThan(20);
+        for (int round = 0;
+                !read(path + "/years").at("/items/0/status").asString().equals(yearStatus);
+                round++) {
+            assertThat(round)
+                    .as("rounds of work until the year is " + yearStatus)
+                    .isLessThan(20);
             work.run();
         }
     }
@@ -90,15 +101,18 @@ final class GeneratedLife {
     /** Leaves out the tasks of projects, and the measurements that an hourly job may request at any moment. */
     private void completeTask(String person) {
         player().tasks(person, id).stream()
-                .filter(it -> !it.hasNonNull("project") && !it.path("definition").asString().equals("record-measurement"))
+                .filter(it -> !it.hasNonNull("project")
+                        && !it.path("definition").asString().equals("record-measurement"))
                 .filter(it -> person.equals("director") || !expired(it))
                 .min(Comparator.comparing(it -> it.path("definition").asString()))
-                .ifPresent(task -> player().complete(person, id, task, answers(Map.of("start", day(0), "end", day(90)))));
+                .ifPresent(
+                        task -> player().complete(person, id, task, answers(Map.of("start", day(0), "end", day(90)))));
     }
 
     /** Timers do not run in this test, so the task of a vote outlives its deadline. */
     private boolean expired(JsonNode task) {
-        return task.hasNonNull("due") && Instant.parse(task.path("due").asString()).isBefore(clock.instant());
+        return task.hasNonNull("due")
+                && Instant.parse(task.path("due").asString()).isBefore(clock.instant());
     }
 
     String propose() {
@@ -108,11 +122,17 @@ final class GeneratedLife {
     /** Completes up to three tasks of the running project. A gate review sometimes holds or cancels it. */
     private void workOnProject() {
         for (int left = random.nextInt(3); left >= 0; left--) {
-            Optional<JsonNode> task = player().tasks("director", id).stream().filter(it -> it.hasNonNull("project")).findFirst();
+            Optional<JsonNode> task = player().tasks("director", id).stream()
+                    .filter(it -> it.hasNonNull("project"))
+                    .findFirst();
             if (task.isEmpty()) {
                 propose();
             } else if (task.get().path("definition").asString().equals("decide-gate") && random.nextInt(4) == 0) {
-                player().complete("director", id, task.get(), answers(Map.of("decision", random.nextBoolean() ? "HOLD" : "KILL")));
+                player().complete(
+                                "director",
+                                id,
+                                task.get(),
+                                answers(Map.of("decision", random.nextBoolean() ? "HOLD" : "KILL")));
             } else {
                 player().complete("director", id, task.get(), answers(Map.of("dueOn", day(30))));
             }
@@ -124,48 +144,83 @@ final class GeneratedLife {
     }
 
     String pledge(String project, int amount, String currency, int dueInDays) {
-        return submit("/api/contributions", Map.of(
-                "initiative", id,
-                "project", project,
-                "contributor", "Fundación del Norte",
-                "source", "COOPERATION",
-                "form", "CASH",
-                "amount", amount,
-                "currency", currency,
-                "due", day(dueInDays),
-                "purpose", "Estudios"));
+        return submit(
+                "/api/contributions",
+                Map.of(
+                        "initiative",
+                        id,
+                        "project",
+                        project,
+                        "contributor",
+                        "Fundación del Norte",
+                        "source",
+                        "COOPERATION",
+                        "form",
+                        "CASH",
+                        "amount",
+                        amount,
+                        "currency",
+                        currency,
+                        "due",
+                        day(dueInDays),
+                        "purpose",
+                        "Estudios"));
     }
 
     private void receive() {
         for (JsonNode pledge : read(path + "/funding").path("late")) {
-            receive(pledge.path("id").asString(), pledge.path("amount").asInt() - pledge.path("received").asInt());
+            receive(
+                    pledge.path("id").asString(),
+                    pledge.path("amount").asInt() - pledge.path("received").asInt());
         }
     }
 
     void receive(String pledge, int amount) {
-        submit("/api/contributions/" + pledge + "/receipts", Map.of("day", day(0), "amount", amount, "concept", "Desembolso"));
+        submit(
+                "/api/contributions/" + pledge + "/receipts",
+                Map.of("day", day(0), "amount", amount, "concept", "Desembolso"));
     }
 
     /** Defines an indicator that should have reached 100 by today, and measures it. */
     private void measure() {
         Map<String, JsonNode> answers = answers(Map.of(
-                "name", "Indicador " + ++indicators,
-                "baseline", 0,
-                "baselineDate", day(-200),
-                "value", 100,
-                "by", day(0)));
+                "name",
+                "Indicador " + ++indicators,
+                "baseline",
+                0,
+                "baselineDate",
+                day(-200),
+                "value",
+                100,
+                "by",
+                day(0)));
         JsonNode form = read("/api/forms/define-indicator?initiative=" + id);
         String indicator = submit(path + "/indicators", new SchemaFiller(() -> "", answers, clock).fill(form));
-        String evidence = client.upload("director", id, "soporte.pdf", ApiClient.PDF).must(201).body().path("id").asString();
-        submit("/api/indicators/" + indicator + "/measurements",
-                Map.of("day", day(0), "value", 50 + random.nextInt(70), "source", "Encuesta anual", "evidence", List.of(evidence)));
+        String evidence = client.upload("director", id, "soporte.pdf", ApiClient.PDF)
+                .must(201)
+                .body()
+                .path("id")
+                .asString();
+        submit(
+                "/api/indicators/" + indicator + "/measurements",
+                Map.of(
+                        "day",
+                        day(0),
+                        "value",
+                        50 + random.nextInt(70),
+                        "source",
+                        "Encuesta anual",
+                        "evidence",
+                        List.of(evidence)));
     }
 
     private void reportProgress() {
         JsonNode year = read(path + "/years").at("/items/0");
         if (year.path("status").asString("").equals("APPROVED")) {
-            String action = path + "/years/" + year.path("year").asInt() + "/actions/" + year.at("/actions/0/id").asString();
-            client.post("director", action, Map.of("progress", random.nextBoolean() ? 100 : 50)).must(200);
+            String action = path + "/years/" + year.path("year").asInt() + "/actions/"
+                    + year.at("/actions/0/id").asString();
+            client.post("director", action, Map.of("progress", random.nextBoolean() ? 100 : 50))
+                    .must(200);
         }
     }
 

@@ -32,10 +32,21 @@ class InitiativeMeasurementTest extends ProjectJourney {
     }
 
     private String measure(int status, String indicator, String value) {
-        return submitPage(status, "/initiatives/" + initiative + "/measurements/new", "indicator", indicator, "value", value, "day", today());
+        return submitPage(
+                status,
+                "/initiatives/" + initiative + "/measurements/new",
+                "indicator",
+                indicator,
+                "value",
+                value,
+                "day",
+                today());
     }
 
     private List<String> values(String indicator) {
-        return client.get("director", "/api/indicators/" + indicator + "/measurements").must(200).body().findValuesAsString("value");
+        return client.get("director", "/api/indicators/" + indicator + "/measurements")
+                .must(200)
+                .body()
+                .findValuesAsString("value");
     }
 }

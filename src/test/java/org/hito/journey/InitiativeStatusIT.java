@@ -59,19 +59,26 @@ class InitiativeStatusIT {
         for (int seed = 0; seed < LIVES; seed++) {
             GeneratedLife life = seed % 4 == 3 ? life("STRUCTURING", seed) : operating(seed);
             List<Runnable> events = new ArrayList<>(Collections.nCopies(STEPS, life::step));
-            events.addAll(seed * 5 % STEPS, List.of(() -> life.command("hold"), () -> life.waitDays(20), () -> life.command("resume")));
+            events.addAll(
+                    seed * 5 % STEPS,
+                    List.of(() -> life.command("hold"), () -> life.waitDays(20), () -> life.command("resume")));
             events.add(() -> life.command("withdraw"));
             for (Runnable event : events) {
                 event.run();
                 Map<String, String> expected = new StatusOracle(life.client(), calendar, life.id()).levels();
                 for (String reader : List.of("director", "council1")) {
                     JsonNode status = status(life, reader);
-                    assertThat(levels(status)).as("seed %d on %s: %s", seed, calendar.today(), status).isEqualTo(expected);
+                    assertThat(levels(status))
+                            .as("seed %d on %s: %s", seed, calendar.today(), status)
+                            .isEqualTo(expected);
                 }
-                expected.forEach((name, level) -> seen.computeIfAbsent(name, it -> new TreeSet<>()).add(level));
+                expected.forEach((name, level) ->
+                        seen.computeIfAbsent(name, it -> new TreeSet<>()).add(level));
             }
         }
-        assertThat(seen).hasSize(6).allSatisfy((name, levels) -> assertThat(levels).as(name).contains(NONE, ON, OFF));
+        assertThat(seen)
+                .hasSize(6)
+                .allSatisfy((name, levels) -> assertThat(levels).as(name).contains(NONE, ON, OFF));
         assertThat(seen.get("overall")).contains(RISK);
     }
 
@@ -80,16 +87,21 @@ class InitiativeStatusIT {
         ApiClient client = new ApiClient(port, as);
         Set<String> overall = new TreeSet<>();
         for (String reader : List.of("director", "auditor", "chair", "advisor1")) {
-            JsonNode rows = client.get(reader, "/api/portfolio").must(200).body().path("items");
+            JsonNode rows =
+                    client.get(reader, "/api/portfolio").must(200).body().path("items");
             assertThat(rows).as(reader).isNotEmpty();
             for (JsonNode row : rows) {
                 if (row.at("/initiative/name").asString().startsWith("Estado ")) {
                     continue;
                 }
                 String id = row.at("/initiative/id").asString();
-                JsonNode status = client.get(reader, "/api/initiatives/" + id + "/status").must(200).body();
+                JsonNode status = client.get(reader, "/api/initiatives/" + id + "/status")
+                        .must(200)
+                        .body();
                 assertThat(row.path("health")).isEqualTo(status);
-                assertThat(levels(status)).as("%s: %s", reader, status).isEqualTo(new StatusOracle(client, calendar, id).levels());
+                assertThat(levels(status))
+                        .as("%s: %s", reader, status)
+                        .isEqualTo(new StatusOracle(client, calendar, id).levels());
                 for (String url : status.findValuesAsString("url")) {
                     Answer.of(mvc, 200, get(url).with(as.visitor(reader)));
                 }
@@ -110,7 +122,8 @@ class InitiativeStatusIT {
 
         JsonNode status = status(life, "director");
         assertThat(levels(status)).containsEntry("FUNDING", OFF);
-        assertThat(Stream.of("pledged", "received", "overdue", "projectFunds").map(it -> status.at("/money/0/" + it).asInt()))
+        assertThat(Stream.of("pledged", "received", "overdue", "projectFunds")
+                        .map(it -> status.at("/money/0/" + it).asInt()))
                 .containsExactly(1000, 400, 600, 70);
     }
 
@@ -121,13 +134,16 @@ class InitiativeStatusIT {
         String pledge = life.pledge(project, 70, "COP", 0);
         life.waitDays(30);
 
-        assertThat(status(life, "auditor").findValuesAsString("url")).contains("/projects/" + project, "/contributions/" + pledge);
+        assertThat(status(life, "auditor").findValuesAsString("url"))
+                .contains("/projects/" + project, "/contributions/" + pledge);
         JsonNode status = status(life, "council1");
         assertThat(levels(status)).containsEntry("PROJECTS", OFF).containsEntry("FUNDING", OFF);
         assertThat(status.toString()).doesNotContain(project, pledge);
         assertThat(overview(life, "council1")).contains("no puede consultar").doesNotContain(project, pledge);
         for (String outsider : List.of("admin", "advisor1")) {
-            life.client().get(outsider, "/api/initiatives/" + life.id() + "/status").must(404);
+            life.client()
+                    .get(outsider, "/api/initiatives/" + life.id() + "/status")
+                    .must(404);
         }
     }
 
@@ -137,10 +153,14 @@ class InitiativeStatusIT {
         life.waitDays(360);
         life.submitAnnualReport();
         String round = new Player(life.client()).newestRound(life.id());
-        life.client().post("council2", "/api/rounds/" + round + "/recusals", Map.of("grounds", "Mi firma es parte")).must(200);
+        life.client()
+                .post("council2", "/api/rounds/" + round + "/recusals", Map.of("grounds", "Mi firma es parte"))
+                .must(200);
 
         assertThat(status(life, "council1").toString()).contains("#action-");
-        assertThat(overview(life, "council1")).contains("#action-", "year-title").doesNotContain("/expenses/new");
+        assertThat(overview(life, "council1"))
+                .contains("#action-", "year-title")
+                .doesNotContain("/expenses/new");
         assertThat(levels(status(life, "council2"))).containsEntry("PLAN", OFF);
         assertThat(status(life, "council2").toString()).doesNotContain("/years/");
         assertThat(overview(life, "council2")).contains("health-title").doesNotContain("#action-", "year-title");
@@ -163,12 +183,18 @@ class InitiativeStatusIT {
     }
 
     private static JsonNode status(GeneratedLife life, String reader) {
-        return life.client().get(reader, "/api/initiatives/" + life.id() + "/status").must(200).body();
+        return life.client()
+                .get(reader, "/api/initiatives/" + life.id() + "/status")
+                .must(200)
+                .body();
     }
 
     private static Map<String, String> levels(JsonNode status) {
-        Map<String, String> levels = new TreeMap<>(Map.of("overall", status.path("overall").asString()));
-        status.path("dimensions").forEach(it -> levels.put(it.path("name").asString(), it.path("level").asString()));
+        Map<String, String> levels =
+                new TreeMap<>(Map.of("overall", status.path("overall").asString()));
+        status.path("dimensions")
+                .forEach(it ->
+                        levels.put(it.path("name").asString(), it.path("level").asString()));
         return levels;
     }
 }

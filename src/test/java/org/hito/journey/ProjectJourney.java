@@ -107,7 +107,10 @@ abstract class ProjectJourney extends InitiativeJourney {
     }
 
     void assertRecordsMatchAuditLog() {
-        assertThat(recordCheck.in(Set.of(AuditStream.initiative(UUID.fromString(initiative))), Set.of("project", "gate", "budget", "assessment", "condition"))).isEmpty();
+        assertThat(recordCheck.in(
+                        Set.of(AuditStream.initiative(UUID.fromString(initiative))),
+                        Set.of("project", "gate", "budget", "assessment", "condition")))
+                .isEmpty();
     }
 
     /** Events of its own history. */
@@ -119,8 +122,14 @@ abstract class ProjectJourney extends InitiativeJourney {
     }
 
     String defineIndicator(String name, String unit) {
-        JsonNode form = client.get("director", "/api/forms/define-indicator?initiative=" + initiative).must(200).body();
+        JsonNode form = client.get("director", "/api/forms/define-indicator?initiative=" + initiative)
+                .must(200)
+                .body();
         var data = new SchemaFiller(() -> "", Map.of("name", of(name), "unit", of(unit), "known", of("NO"))).fill(form);
-        return client.post("director", "/api/initiatives/" + initiative + "/indicators", Map.of("data", data)).must(201).body().path("id").asString();
+        return client.post("director", "/api/initiatives/" + initiative + "/indicators", Map.of("data", data))
+                .must(201)
+                .body()
+                .path("id")
+                .asString();
     }
 }

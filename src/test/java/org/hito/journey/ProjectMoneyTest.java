@@ -69,14 +69,31 @@ class ProjectMoneyTest extends ProjectJourney {
         submitExpense(422, "project:" + id, "5 USD", today());
         submitExpense(422, "project:" + UUID.randomUUID(), "5", today());
 
-        assertThat(submitExpense(422, "project:" + id, "5", "2001-01-01")).contains("day-error").doesNotContain("spentOn");
+        assertThat(submitExpense(422, "project:" + id, "5", "2001-01-01"))
+                .contains("day-error")
+                .doesNotContain("spentOn");
         assertThat(project(id).at("/budget/spent").asInt()).isEqualTo(2_000_000);
         assertThat(page("director", form)).contains("saldo 3.000.000 COP", "saldo 400.000 COP");
-        client.post("auditor", "/api/initiatives/" + initiative + "/expenses", Map.of("data", Map.of())).must(403);
+        client.post("auditor", "/api/initiatives/" + initiative + "/expenses", Map.of("data", Map.of()))
+                .must(403);
     }
 
     private String submitExpense(int status, String source, String amount, String day) {
-        return submitPage(status, "/initiatives/" + initiative + "/expenses/new", "source", source, "amount", amount, "day", day, "concept", "Ensayos", "payee", "Universidad", "purpose", "STUDIES");
+        return submitPage(
+                status,
+                "/initiatives/" + initiative + "/expenses/new",
+                "source",
+                source,
+                "amount",
+                amount,
+                "day",
+                day,
+                "concept",
+                "Ensayos",
+                "payee",
+                "Universidad",
+                "purpose",
+                "STUDIES");
     }
 
     @Test
@@ -169,7 +186,8 @@ class ProjectMoneyTest extends ProjectJourney {
                         "project.spending-refused 33 FUNDS_FROZEN",
                         "actor.contribution-receipt-refused 44 FUNDS_FROZEN");
         assertThat(refused.get(1).path("summary").asString()).contains("1.200", "saldo liberado en los pasos de etapa");
-        assertThat(page("director", "/projects/" + id + "/history")).contains("los recursos del proyecto están congelados");
+        assertThat(page("director", "/projects/" + id + "/history"))
+                .contains("los recursos del proyecto están congelados");
     }
 
     @Test

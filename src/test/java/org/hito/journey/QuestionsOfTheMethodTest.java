@@ -150,7 +150,8 @@ class QuestionsOfTheMethodTest {
                         .with(as.person(stage.director())));
 
         page(path + "/results").contains("hasta resultados finales");
-        page(path + "/years/" + (year + 1)).contains("Diseño de la evaluación", "La red de compras", "El empleo formal");
+        page(path + "/years/" + (year + 1))
+                .contains("Diseño de la evaluación", "La red de compras", "El empleo formal");
     }
 
     @Test

@@ -117,18 +117,24 @@ class ReleasedRegionIT {
         player.complete("director", initiative, task(initiative, project), Map.of());
         player.complete("director", initiative, task(initiative, project), Map.of());
         JsonNode gate = task(initiative, project);
-        assertThat(client.page(as.session("director"), "/tasks/" + gate.path("id").asString()))
-                .contains("Cancelar el proyecto").doesNotContain("Terminar el proyecto");
+        assertThat(client.page(
+                        as.session("director"), "/tasks/" + gate.path("id").asString()))
+                .contains("Cancelar el proyecto")
+                .doesNotContain("Terminar el proyecto");
         player.complete("director", initiative, gate, Map.of("decision", ProjectJourney.of("KILL")));
 
-        client.post("director", "/api/projects/" + project + "/reopen", Map.of("grounds", "Fue un error")).must(200);
+        client.post("director", "/api/projects/" + project + "/reopen", Map.of("grounds", "Fue un error"))
+                .must(200);
 
         assertThat(task(initiative, project).path("definition").asString()).isEqualTo("decide-gate");
         people.theTrailIsWhole();
     }
 
     private JsonNode task(String initiative, String project) {
-        return player.tasks("director", initiative).stream().filter(it -> it.at("/project/id").asString("").equals(project)).findFirst().orElseThrow();
+        return player.tasks("director", initiative).stream()
+                .filter(it -> it.at("/project/id").asString("").equals(project))
+                .findFirst()
+                .orElseThrow();
     }
 
     private String status(String path) {

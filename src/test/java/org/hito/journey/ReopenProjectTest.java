@@ -49,7 +49,8 @@ class ReopenProjectTest extends ProjectJourney {
         reopen("professional", id).must(403);
         reopen("auditor", id).must(403);
         reopen("advisor9", id).must(404);
-        client.post("director", "/api" + path + "/reopen", Map.of("grounds", " ")).must(422);
+        client.post("director", "/api" + path + "/reopen", Map.of("grounds", " "))
+                .must(422);
         assertThat(page("professional", path)).doesNotContain(path + "/reopen");
         assertThat(page("director", path)).contains(path + "/reopen");
         Instant cancelled = clock.instant();
@@ -59,7 +60,9 @@ class ReopenProjectTest extends ProjectJourney {
         reopen("director", id).must(409);
         assertThat(page("director", path + "/history")).contains("Llegó el aliado");
         assertThat(page("director", path + "/diagram")).contains("CallActivity_Idea");
-        JsonNode past = client.get("director", "/api" + path + "?at=" + cancelled).must(200).body();
+        JsonNode past = client.get("director", "/api" + path + "?at=" + cancelled)
+                .must(200)
+                .body();
         assertThat(past.path("status").asString()).isEqualTo("KILLED");
         assertThat(past.path("may")).isEmpty();
     }
@@ -67,7 +70,8 @@ class ReopenProjectTest extends ProjectJourney {
     @Test
     void aRejectedProjectNeedsANewVote() {
         String id = propose(MACRO);
-        List.of("decide-gate", "screen-project", "decide-gate", "formulate-project").forEach(it -> next(id, it));
+        List.of("decide-gate", "screen-project", "decide-gate", "formulate-project")
+                .forEach(it -> next(id, it));
         vote(id, "REJECT");
 
         reopen("director", id).must(403);
@@ -86,7 +90,8 @@ class ReopenProjectTest extends ProjectJourney {
         next(id, "decide-gate", CANCEL);
         reopen("director", id).must(200);
 
-        client.post("director", "/api/initiatives/" + initiative + "/withdraw", Map.of("grounds", "Sin respaldo")).must(200);
+        client.post("director", "/api/initiatives/" + initiative + "/withdraw", Map.of("grounds", "Sin respaldo"))
+                .must(200);
 
         assertThat(tasks("director", id)).isEmpty();
         reopen("director", id).must(409);

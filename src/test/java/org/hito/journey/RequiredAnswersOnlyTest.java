@@ -34,7 +34,8 @@ class RequiredAnswersOnlyTest extends InitiativeJourney {
         }
 
         assertThat(years()).isEqualTo(2);
-        List<String> pages = new ArrayList<>(List.of("", "/map", "/actors", "/commitments", "/needs", "/communications", "/history"));
+        List<String> pages = new ArrayList<>(
+                List.of("", "/map", "/actors", "/commitments", "/needs", "/communications", "/history"));
         for (Phase phase : Phase.values()) {
             pages.add("/dossier?phase=" + phase);
             read("/dossier.pdf?phase=" + phase);
@@ -49,7 +50,11 @@ class RequiredAnswersOnlyTest extends InitiativeJourney {
     }
 
     private int years() {
-        return client.get("director", "/api/initiatives/" + initiative + "/years").must(200).body().path("items").size();
+        return client.get("director", "/api/initiatives/" + initiative + "/years")
+                .must(200)
+                .body()
+                .path("items")
+                .size();
     }
 
     private void completeNextTask(boolean optionalRows) {
@@ -70,7 +75,11 @@ class RequiredAnswersOnlyTest extends InitiativeJourney {
     }
 
     private String upload(String person) {
-        return client.upload(person, initiative, "estudio.pdf", ApiClient.PDF).must(201).body().path("id").asString();
+        return client.upload(person, initiative, "estudio.pdf", ApiClient.PDF)
+                .must(201)
+                .body()
+                .path("id")
+                .asString();
     }
 
     private static void removeOptional(JsonNode parent, boolean optionalRows) {
@@ -78,7 +87,8 @@ class RequiredAnswersOnlyTest extends InitiativeJourney {
             components.removeIf(it -> !it.at("/validate/required").asBoolean(false)
                     && switch (it.path("type").asString()) {
                         case "group" -> false;
-                        case "dynamiclist" -> !optionalRows && it.path("allowAddRemove").asBoolean(false);
+                        case "dynamiclist" ->
+                            !optionalRows && it.path("allowAddRemove").asBoolean(false);
                         default -> true;
                     });
             components.forEach(it -> removeOptional(it, optionalRows));

@@ -32,7 +32,8 @@ import tools.jackson.databind.JsonNode;
 class SameFiguresTest {
 
     /** In the order of the report's columns. */
-    private static final List<String> FIELDS = List.of("needed", "pledged", "received", "spent", "gap", "overdue", "projectFunds");
+    private static final List<String> FIELDS =
+            List.of("needed", "pledged", "received", "spent", "gap", "overdue", "projectFunds");
 
     private static final Locale SPANISH = Locale.forLanguageTag("es");
 
@@ -57,7 +58,8 @@ class SameFiguresTest {
     void everyPlaceShowsTheSameStatusAndMoney(String reader) throws Exception {
         JsonNode portfolio = get(reader, "/api/portfolio").path("items");
         byte[] workbook = client.bytes(reader, "/api/portfolio/report?format=xlsx");
-        String pdf = DownloadedText.of(client.bytes(reader, "/api/portfolio/report")).replaceAll("\\s+", " ");
+        String pdf =
+                DownloadedText.of(client.bytes(reader, "/api/portfolio/report")).replaceAll("\\s+", " ");
         String reports = page(reader, "/reports");
         List<String> lists = List.of(reports, page(reader, "/initiatives"), page(reader, "/cockpit"));
         Map<String, Map<String, BigDecimal>> totals = new TreeMap<>();
@@ -74,15 +76,18 @@ class SameFiguresTest {
 
             assertThat(row.path("health")).isEqualTo(status);
             assertThat(levelAfter(overview, "data-health", id)).isEqualTo(overall);
-            lists.forEach(list -> assertThat(levelAfter(list, "data-health", id)).isEqualTo(overall));
-            assertThat(row(workbook, "report.section.INITIATIVES", name).getCellText(9)).isEqualTo(level(overall));
+            lists.forEach(
+                    list -> assertThat(levelAfter(list, "data-health", id)).isEqualTo(overall));
+            assertThat(row(workbook, "report.section.INITIATIVES", name).getCellText(9))
+                    .isEqualTo(level(overall));
             assertThat(status.path("dimensions")).hasSize(5);
             for (JsonNode dimension : status.path("dimensions")) {
                 String key = dimension.path("name").asString();
                 String level = dimension.path("level").asString();
                 String label = text("health.dimension." + key);
                 assertThat(levelAfter(overview, "data-dimension", key)).isEqualTo(level);
-                assertThat(row(workbook, "report.section.STATUS", name, label).getCellText(2)).isEqualTo(level(level));
+                assertThat(row(workbook, "report.section.STATUS", name, label).getCellText(2))
+                        .isEqualTo(level(level));
                 assertThat(chapter).containsPattern(label + " ?" + level(level));
             }
             for (JsonNode money : status.path("money")) {
@@ -93,11 +98,13 @@ class SameFiguresTest {
                 assertCells(row(workbook, "report.section.MONEY", name, currency), 2, figures);
                 assertThat(chapter).contains(printed(currency, figures));
                 if (figures.containsKey("needed")) {
-                    JsonNode coverage = get(reader, "/api/initiatives/" + id + "/funding").path("coverage");
+                    JsonNode coverage =
+                            get(reader, "/api/initiatives/" + id + "/funding").path("coverage");
                     assertThat(coverage.path("promised").decimalValue()).isEqualByComparingTo(figures.get("pledged"));
                     assertThat(coverage.path("missing").decimalValue()).isEqualByComparingTo(figures.get("gap"));
                 }
-                figures.forEach((field, value) -> totals.computeIfAbsent(currency, it -> new HashMap<>()).merge(field, value, BigDecimal::add));
+                figures.forEach((field, value) ->
+                        totals.computeIfAbsent(currency, it -> new HashMap<>()).merge(field, value, BigDecimal::add));
             }
         }
 
@@ -105,7 +112,8 @@ class SameFiguresTest {
         for (var total : totals.entrySet()) {
             assertShown(reports, total.getKey(), total.getValue());
             assertCells(row(workbook, "report.totals", total.getKey()), 1, total.getValue());
-            assertThat(between(pdf, text("report.totals"), " · IC-")).contains(printed(total.getKey(), total.getValue()));
+            assertThat(between(pdf, text("report.totals"), " · IC-"))
+                    .contains(printed(total.getKey(), total.getValue()));
         }
     }
 
@@ -114,10 +122,15 @@ class SameFiguresTest {
     void theHomeAndCouncilPagesShowTheSameStatus(String reader, String path) {
         String html = page(reader, path);
 
-        assertThat(Pattern.compile("data-health=\"([^\"]+)\"").matcher(html).results().map(it -> it.group(1)))
+        assertThat(Pattern.compile("data-health=\"([^\"]+)\"")
+                        .matcher(html)
+                        .results()
+                        .map(it -> it.group(1)))
                 .isNotEmpty()
                 .allSatisfy(id -> assertThat(levelAfter(html, "data-health", id))
-                        .isEqualTo(get("auditor", "/api/initiatives/" + id + "/status").path("overall").asString()));
+                        .isEqualTo(get("auditor", "/api/initiatives/" + id + "/status")
+                                .path("overall")
+                                .asString()));
     }
 
     @ParameterizedTest
@@ -142,17 +155,24 @@ class SameFiguresTest {
     private static void assertShown(String html, String currency, Map<String, BigDecimal> figures) {
         String block = between(html, "data-currency=\"" + currency + "\"", "data-currency=");
         figures.forEach((field, value) -> {
-            Matcher shown = Pattern.compile("data-money=\"" + field + "\"[^>]*>([^<]*)").matcher(block);
+            Matcher shown =
+                    Pattern.compile("data-money=\"" + field + "\"[^>]*>([^<]*)").matcher(block);
             assertThat(shown.find() ? shown.group(1) : "0").as(field).isEqualTo(written(value));
         });
     }
 
     private static void assertCells(Row row, int first, Map<String, BigDecimal> figures) {
-        figures.forEach((field, value) -> assertThat(row.getCellAsNumber(first + FIELDS.indexOf(field)).orElseThrow()).as(field).isEqualByComparingTo(value));
+        figures.forEach((field, value) -> assertThat(
+                        row.getCellAsNumber(first + FIELDS.indexOf(field)).orElseThrow())
+                .as(field)
+                .isEqualByComparingTo(value));
     }
 
     private static String printed(String currency, Map<String, BigDecimal> figures) {
-        return FIELDS.stream().filter(figures::containsKey).map(it -> written(figures.get(it))).collect(Collectors.joining(" ", currency + " ", " "));
+        return FIELDS.stream()
+                .filter(figures::containsKey)
+                .map(it -> written(figures.get(it)))
+                .collect(Collectors.joining(" ", currency + " ", " "));
     }
 
     private static String written(BigDecimal amount) {
@@ -162,7 +182,10 @@ class SameFiguresTest {
     private Row row(byte[] workbook, String sheet, String... start) throws IOException {
         try (ReadableWorkbook read = new ReadableWorkbook(new ByteArrayInputStream(workbook))) {
             return read.findSheet(text(sheet)).orElseThrow().read().stream()
-                    .filter(it -> it.getCells(0, start.length).stream().map(Cell::getText).toList().equals(List.of(start)))
+                    .filter(it -> it.getCells(0, start.length).stream()
+                            .map(Cell::getText)
+                            .toList()
+                            .equals(List.of(start)))
                     .findFirst()
                     .orElseThrow();
         }

@@ -38,14 +38,17 @@ class TeamworkTest extends ProjectJourney {
         assertThat(notified(todo)).containsExactly("director");
 
         client.ask("director", "POST", "/api" + todo + "/reopen").must(200);
-        client.post("director", "/api" + todo + "/edit", form("Escribir", "secretary", today())).must(200);
+        client.post("director", "/api" + todo + "/edit", form("Escribir", "secretary", today()))
+                .must(200);
         assertThat(pending("secretary")).containsExactly(todo);
         assertThat(notified(todo)).containsExactly("secretary");
     }
 
     @Test
     void aTodoNeedsATitleATeamMemberAndADateThatHasNotPassed() {
-        JsonNode problem = client.post("director", todos(), form(" ", "council1", "2020-01-01")).must(422).body();
+        JsonNode problem = client.post("director", todos(), form(" ", "council1", "2020-01-01"))
+                .must(422)
+                .body();
         assertThat(problem.findValuesAsString("field")).containsExactlyInAnyOrder("title", "assignee", "due");
     }
 
@@ -55,9 +58,16 @@ class TeamworkTest extends ProjectJourney {
         String todo = assign(secret);
         comment("director", todo, secret).must(201);
 
-        for (String path : List.of("/api" + todo, "/api/comments" + todo, todos(), "/api/initiatives/" + initiative + "/comments",
-                "/api/initiatives/" + initiative + "/history", "/api/calendar?from=" + today() + "&to=" + today())) {
-            assertThat(client.get("auditor", path).must(200).raw().body()).as(path).contains(secret);
+        for (String path : List.of(
+                "/api" + todo,
+                "/api/comments" + todo,
+                todos(),
+                "/api/initiatives/" + initiative + "/comments",
+                "/api/initiatives/" + initiative + "/history",
+                "/api/calendar?from=" + today() + "&to=" + today())) {
+            assertThat(client.get("auditor", path).must(200).raw().body())
+                    .as(path)
+                    .contains(secret);
             assertThat(client.get("council1", path).raw().body()).as(path).doesNotContain(secret);
         }
         assertThat(found("secretary", secret)).containsExactlyInAnyOrder(todo, "/comments" + todo);
@@ -68,23 +78,32 @@ class TeamworkTest extends ProjectJourney {
 
     @Test
     void aMentionNotifiesOnlyColleagues() {
-        String task = "/tasks/" + player.tasks("director", initiative).get(0).path("id").asString();
+        String task = "/tasks/"
+                + player.tasks("director", initiative).get(0).path("id").asString();
         client.get("secretary", "/api/comments" + task).must(404);
 
-        comment("director", task, "<b>Ojo</b> @Secretary. @council1 @director @professionals a@professional").must(201);
+        comment("director", task, "<b>Ojo</b> @Secretary. @council1 @director @professionals a@professional")
+                .must(201);
 
         assertThat(notified("/comments" + task)).containsExactly("secretary");
         assertThat(page("director", task)).contains("&lt;b&gt;Ojo");
-        assertThat(page("secretary", "/comments" + task)).contains("&lt;b&gt;Ojo").doesNotContain("href=\"" + task);
-        client.post("director", "/api/comments" + task, Map.of("text", "Hola", "mentions", List.of("council1"))).must(422);
+        assertThat(page("secretary", "/comments" + task))
+                .contains("&lt;b&gt;Ojo")
+                .doesNotContain("href=\"" + task);
+        client.post("director", "/api/comments" + task, Map.of("text", "Hola", "mentions", List.of("council1")))
+                .must(422);
     }
 
     @Test
     void projectsAndActionsShowTheirComments() {
         String project = "/projects/" + propose(Map.of());
-        JsonNode action = client.get("director", "/api/inbox?type=ACTION").body().path("items").get(0);
+        JsonNode action = client.get("director", "/api/inbox?type=ACTION")
+                .body()
+                .path("items")
+                .get(0);
         comment("professional", project, "Falta la cotización").must(201);
-        comment("director", "/actions/" + action.path("id").asString(), "Falta el salón").must(201);
+        comment("director", "/actions/" + action.path("id").asString(), "Falta el salón")
+                .must(201);
 
         assertThat(page("director", project)).contains("Falta la cotización");
         assertThat(page("director", action.path("url").asString())).contains("Falta el salón");
@@ -93,8 +112,12 @@ class TeamworkTest extends ProjectJourney {
     @Test
     void aRejectedCommentKeepsItsText() throws Exception {
         String text = "x".repeat(AddComment.MAX_LENGTH + 1);
-        var response = mvc.perform(MockMvcRequestBuilders.post("/comments" + assign("Revisar")).param("text", text).param("mentions", "secretary").with(as.visitor("director")))
-                .andReturn().getResponse();
+        var response = mvc.perform(MockMvcRequestBuilders.post("/comments" + assign("Revisar"))
+                        .param("text", text)
+                        .param("mentions", "secretary")
+                        .with(as.visitor("director")))
+                .andReturn()
+                .getResponse();
         assertThat(response.getStatus()).isEqualTo(422);
         assertThat(response.getContentAsString()).contains(text, "checked");
     }
@@ -102,11 +125,18 @@ class TeamworkTest extends ProjectJourney {
     @Test
     void aSavedViewIsPersonalAndIsReplacedByName() {
         String person = "views" + initiative.substring(0, 8);
-        client.post(person, "/api/inbox/views", Map.of("name", "Cobros", "type", "PLEDGE")).must(201);
-        String id = client.post(person, "/api/inbox/views", Map.of("name", "cobros", "type", "PAYMENT", "due", "WEEK")).must(201).body().path("id").asString();
-        client.post(person, "/api/inbox/views", Map.of("name", "Otra", "type", "a&b")).must(400);
+        client.post(person, "/api/inbox/views", Map.of("name", "Cobros", "type", "PLEDGE"))
+                .must(201);
+        String id = client.post(person, "/api/inbox/views", Map.of("name", "cobros", "type", "PAYMENT", "due", "WEEK"))
+                .must(201)
+                .body()
+                .path("id")
+                .asString();
+        client.post(person, "/api/inbox/views", Map.of("name", "Otra", "type", "a&b"))
+                .must(400);
 
-        assertThat(client.get(person, "/api/inbox/views").body().findValuesAsString("query")).containsExactly("type=PAYMENT&due=WEEK");
+        assertThat(client.get(person, "/api/inbox/views").body().findValuesAsString("query"))
+                .containsExactly("type=PAYMENT&due=WEEK");
         assertThat(page(person, "/inbox")).contains("/inbox?type=PAYMENT&amp;due=WEEK");
         client.ask("director", "DELETE", "/api/inbox/views/" + id).must(404);
         client.ask(person, "DELETE", "/api/inbox/views/" + id).must(204);
@@ -118,11 +148,17 @@ class TeamworkTest extends ProjectJourney {
     }
 
     private Map<String, Object> form(String title, String assignee, String due) {
-        return Map.of("data", Map.of("title", title, "assignee", as.view(assignee).id(), "due", due));
+        return Map.of(
+                "data", Map.of("title", title, "assignee", as.view(assignee).id(), "due", due));
     }
 
     private String assign(String title) {
-        return "/todos/" + client.post("director", todos(), form(title, "professional", today())).must(201).body().path("id").asString();
+        return "/todos/"
+                + client.post("director", todos(), form(title, "professional", today()))
+                        .must(201)
+                        .body()
+                        .path("id")
+                        .asString();
     }
 
     private ApiClient.Answer comment(String person, String subject, String text) {
@@ -130,14 +166,24 @@ class TeamworkTest extends ProjectJourney {
     }
 
     private List<String> pending(String person) {
-        return client.get(person, "/api/inbox?type=TODO&initiative=" + initiative).must(200).body().findValuesAsString("url");
+        return client.get(person, "/api/inbox?type=TODO&initiative=" + initiative)
+                .must(200)
+                .body()
+                .findValuesAsString("url");
     }
 
     private List<String> found(String person, String word) {
-        return client.get(person, "/api/search?q=" + word).must(200).body().path("results").findValuesAsString("url");
+        return client.get(person, "/api/search?q=" + word)
+                .must(200)
+                .body()
+                .path("results")
+                .findValuesAsString("url");
     }
 
     private List<String> notified(String path) {
-        return jdbc.queryForList("SELECT p.username FROM inbox_notice n JOIN person p ON n.key = 'person@' || p.id WHERE n.args::jsonb ->> 'path' = ?", String.class, path);
+        return jdbc.queryForList(
+                "SELECT p.username FROM inbox_notice n JOIN person p ON n.key = 'person@' || p.id WHERE n.args::jsonb ->> 'path' = ?",
+                String.class,
+                path);
     }
 }

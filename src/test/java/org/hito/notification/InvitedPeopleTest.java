@@ -113,7 +113,8 @@ class InvitedPeopleTest {
         for (int i = 0; i < 4; i++) {
             forgotten.ask("alguien", "10.1.1.2").join();
         }
-        mvc.perform(get("/forgotten-password")).andExpect(content().string(not(containsString("El envío de correo no está configurado"))));
+        mvc.perform(get("/forgotten-password"))
+                .andExpect(content().string(not(containsString("El envío de correo no está configurado"))));
     }
 
     private String invited(String name) throws Exception {

@@ -43,12 +43,15 @@ class TeamworkMailTest {
         both.forEach(it -> jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(it), it));
 
         creation.inTransaction(() -> {
-            events.publishEvent(new ColleaguesAddressed(event, stage.initiative(), both, "Ana Ruiz", "Cotizar", "/todos/1"));
+            events.publishEvent(
+                    new ColleaguesAddressed(event, stage.initiative(), both, "Ana Ruiz", "Cotizar", "/todos/1"));
             return true;
         });
         rounds.round();
 
-        assertThat(door.to(stage.director())).filteredOn(it -> it.kind().equals("TEAMWORK")).singleElement()
+        assertThat(door.to(stage.director()))
+                .filteredOn(it -> it.kind().equals("TEAMWORK"))
+                .singleElement()
                 .satisfies(it -> assertThat(it.plain()).contains("Ana Ruiz", "Cotizar", "/todos/1"));
         assertThat(door.to(outsider)).noneMatch(it -> it.kind().equals("TEAMWORK"));
     }

@@ -32,7 +32,14 @@ public class SessionSchedule {
                     .formatted(SessionList.SEEN, Team.TODAY);
 
     /** @param readable whether the current user may open the session's page */
-    public record Entry(UUID id, UUID body, String council, Instant planned, String place, SessionStatus status, boolean readable) {}
+    public record Entry(
+            UUID id,
+            UUID body,
+            String council,
+            Instant planned,
+            String place,
+            SessionStatus status,
+            boolean readable) {}
 
     private final JdbcClient jdbc;
     private final SessionList sessions;
@@ -54,7 +61,11 @@ public class SessionSchedule {
 
     /** Of a council's latest sessions, those that the current user may not open. */
     public List<Entry> restricted(UUID body) {
-        return select("s.body = :body ORDER BY s.planned DESC, s.id DESC").param("body", body).query(Rows.of(Entry.class)).list().stream()
+        return select("s.body = :body ORDER BY s.planned DESC, s.id DESC")
+                .param("body", body)
+                .query(Rows.of(Entry.class))
+                .list()
+                .stream()
                 .filter(entry -> !entry.readable())
                 .toList();
     }

@@ -90,7 +90,8 @@ class ConditionTrail {
     }
 
     void reinstated(FollowedCondition condition) {
-        trail.record(of(condition, "council.condition-reinstated").with(SETTLED, Objects.toString(condition.lapsed(), null)));
+        trail.record(of(condition, "council.condition-reinstated")
+                .with(SETTLED, Objects.toString(condition.lapsed(), null)));
     }
 
     void dropped(FollowedCondition condition, Instant at) {

@@ -31,7 +31,9 @@ public class ReinstateConditions {
         for (FollowedCondition condition : table.lockDropped(items, since)) {
             table.reinstate(condition.id());
             trail.reinstated(condition);
-            UUID director = initiatives.get(Objects.requireNonNull(condition.initiative())).directing();
+            UUID director = initiatives
+                    .get(Objects.requireNonNull(condition.initiative()))
+                    .directing();
             if (!director.equals(condition.owner())) {
                 table.owned(condition.id(), director);
                 trail.handedOn(condition, director);

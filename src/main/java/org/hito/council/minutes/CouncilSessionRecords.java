@@ -60,7 +60,11 @@ class CouncilSessionRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("session", "council_session")
-                .searchable(Searchable.of("session", "council_session it JOIN council_body b ON b.id = it.body", "b.name", "/sessions/{it.id}")
+                .searchable(Searchable.of(
+                                "session",
+                                "council_session it JOIN council_body b ON b.id = it.body",
+                                "b.name",
+                                "/sessions/{it.id}")
                         .matching("b.name", "it.place")
                         .withoutInitiative()
                         .noting("it.place")

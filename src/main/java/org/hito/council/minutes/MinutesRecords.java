@@ -49,7 +49,11 @@ class MinutesRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("minutes", "council_minutes")
-                .searchable(Searchable.of("minutes", "council_minutes it JOIN council_body b ON b.id = it.body", "b.name", "/minutes/{it.id}")
+                .searchable(Searchable.of(
+                                "minutes",
+                                "council_minutes it JOIN council_body b ON b.id = it.body",
+                                "b.name",
+                                "/minutes/{it.id}")
                         .withoutInitiative()
                         .noting("'#' || it.number")
                         .newestFirst("it.about")

@@ -46,7 +46,9 @@ final class PointVotes {
         }
         Choice choice = voted.item().choice();
         List<Fact> counts = marked == null
-                ? Stream.of(Vote.values()).map(vote -> fact(vote, choice, tally)).toList()
+                ? Stream.of(Vote.values())
+                        .map(vote -> fact(vote, choice, tally))
+                        .toList()
                 : Stream.concat(marks(marked), Stream.of(fact(Vote.ABSTAIN, choice, tally)))
                         .toList();
         List<Fact> facts = new ArrayList<>(counts);

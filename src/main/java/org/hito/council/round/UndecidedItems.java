@@ -18,7 +18,13 @@ public class UndecidedItems {
      * @param round the open or adjourned round; null while the matter waits for a session
      * @param deadline null unless a written vote is open
      */
-    public record UndecidedItem(UUID initiative, String title, String body, Instant submittedAt, @Nullable UUID round, @Nullable Instant deadline) {}
+    public record UndecidedItem(
+            UUID initiative,
+            String title,
+            String body,
+            Instant submittedAt,
+            @Nullable UUID round,
+            @Nullable Instant deadline) {}
 
     private static final String UNDECIDED =
             """
@@ -28,7 +34,8 @@ public class UndecidedItems {
             LEFT JOIN LATERAL (SELECT * FROM council_round WHERE item = i.id ORDER BY number DESC LIMIT 1) r ON true
             WHERE i.initiative = ANY (:initiatives) AND i.hearing IS NULL
               AND (r.id IS NULL OR r.status = 'OPEN' OR r.status = 'HELD' AND r.resumed_at IS NULL) AND
-            """ + ReaderScope.over("r.id", "");
+            """
+                    + ReaderScope.over("r.id", "");
 
     private final JdbcClient jdbc;
     private final ReaderScope scope;

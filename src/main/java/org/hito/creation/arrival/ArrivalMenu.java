@@ -11,6 +11,7 @@ class ArrivalMenu {
 
     @Bean
     SectionPage importSectionPage(ArrivalRegister arrivals) {
-        return SectionPage.of(InitiativeSection.HISTORY, 40, "menu.initiative.import", "/arrival").when(reader -> arrivals.of(reader.initiative().id()).isPresent());
+        return SectionPage.of(InitiativeSection.HISTORY, 40, "menu.initiative.import", "/arrival")
+                .when(reader -> arrivals.of(reader.initiative().id()).isPresent());
     }
 }

@@ -43,10 +43,13 @@ class ActorGridRows implements GridRows {
 
     @Override
     public Map<Integer, GridView.Verdict> verdicts(UUID initiative, FormField list, JsonNode rows) {
-        boolean firmsOnly = FormField.flatten(list.children()).stream().noneMatch(it -> it.key().equals("kind"));
-        List<ActorFacts> facts = rows.valueStream().map(it -> facts(it, firmsOnly)).toList();
+        boolean firmsOnly = FormField.flatten(list.children()).stream()
+                .noneMatch(it -> it.key().equals("kind"));
+        List<ActorFacts> facts =
+                rows.valueStream().map(it -> facts(it, firmsOnly)).toList();
         Map<ActorFacts, AdmissionPreview.Outcome> outcomes = admission.of(
-                initiative, facts.stream().filter(it -> !PlainName.of(it.name()).isEmpty()).toList());
+                initiative,
+                facts.stream().filter(it -> !PlainName.of(it.name()).isEmpty()).toList());
         Map<Integer, GridView.Verdict> verdicts = new HashMap<>();
         for (int i = 0; i < facts.size(); i++) {
             AdmissionPreview.Outcome outcome = outcomes.get(facts.get(i));
@@ -72,24 +75,30 @@ class ActorGridRows implements GridRows {
     }
 
     private static <E extends Enum<E>> @Nullable E constant(E[] constants, JsonNode value) {
-        return Stream.of(constants).filter(it -> it.name().equals(value.asString(""))).findFirst().orElse(null);
+        return Stream.of(constants)
+                .filter(it -> it.name().equals(value.asString("")))
+                .findFirst()
+                .orElse(null);
     }
 
     private GridView.Verdict verdict(AdmissionPreview.Outcome outcome) {
         List<String> reasons = outcome.reasons().stream()
                 .map(code -> text("grid.reason." + code, Eligibility.messageKey(code)))
                 .toList();
-        String tone = switch (outcome.status()) {
-            case ENROLLED -> "good";
-            case INCOMPLETE, REQUESTED, TO_DECIDE -> "warm";
-            case NOT_ELIGIBLE, DECLINED, DROPPED, LEFT -> "bad";
-        };
-        return new GridView.Verdict(text("grid.verdict." + outcome.status(), "status." + outcome.status()), tone, reasons);
+        String tone =
+                switch (outcome.status()) {
+                    case ENROLLED -> "good";
+                    case INCOMPLETE, REQUESTED, TO_DECIDE -> "warm";
+                    case NOT_ELIGIBLE, DECLINED, DROPPED, LEFT -> "bad";
+                };
+        return new GridView.Verdict(
+                text("grid.verdict." + outcome.status(), "status." + outcome.status()), tone, reasons);
     }
 
     /** Prefers the grid's own short text to the general one. */
     private String text(String key, String fallbackKey) {
         return messages.getMessage(
-                new DefaultMessageSourceResolvable(new String[] {key, fallbackKey}, fallbackKey), LocaleContextHolder.getLocale());
+                new DefaultMessageSourceResolvable(new String[] {key, fallbackKey}, fallbackKey),
+                LocaleContextHolder.getLocale());
     }
 }

@@ -27,18 +27,36 @@ public record Dated(
         boolean over,
         @Nullable Deadline deadline) {
 
-    Dated(Kind kind, String id, LocalDate day, @Nullable Instant at, @Nullable Instant until, String title, String path, boolean over) {
+    Dated(
+            Kind kind,
+            String id,
+            LocalDate day,
+            @Nullable Instant at,
+            @Nullable Instant until,
+            String title,
+            String path,
+            boolean over) {
         this(kind, id, day, at, until, title, path, over, null);
     }
 
     /** {@link Kind} is released and gains no values, so a deadline gets the nearest one. */
     static Dated of(Deadline it) {
-        Kind kind = switch (it.kind()) {
-            case "PAYMENT", "PLEDGE" -> Kind.PAYMENT;
-            default -> Kind.TASK;
-        };
+        Kind kind =
+                switch (it.kind()) {
+                    case "PAYMENT", "PLEDGE" -> Kind.PAYMENT;
+                    default -> Kind.TASK;
+                };
         String title = it.initiativeName() == null ? it.title() : it.title() + " · " + it.initiativeName();
-        return new Dated(kind, it.kind().toLowerCase(Locale.ROOT) + "-" + it.id(), it.day(), null, null, title, it.path(), false, it);
+        return new Dated(
+                kind,
+                it.kind().toLowerCase(Locale.ROOT) + "-" + it.id(),
+                it.day(),
+                null,
+                null,
+                title,
+                it.path(),
+                false,
+                it);
     }
 
     /** The exact kind. */
@@ -52,7 +70,9 @@ public record Dated(
     }
 
     public boolean overdue(LocalDate today) {
-        return deadline != null ? deadline.overdue() : !over && day.isBefore(today) && kind != Kind.SESSION && kind != Kind.ENCOUNTER;
+        return deadline != null
+                ? deadline.overdue()
+                : !over && day.isBefore(today) && kind != Kind.SESSION && kind != Kind.ENCOUNTER;
     }
 
     /** What it is, in the order in which a day tells it. */

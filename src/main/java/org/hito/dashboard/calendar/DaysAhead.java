@@ -47,7 +47,8 @@ public class DaysAhead {
             EncounterDays encounters,
             MyTasks tasks,
             CommunityCalendar calendar,
-            MessageSource messages, Deadlines deadlines) {
+            MessageSource messages,
+            Deadlines deadlines) {
         this.milestones = milestones;
         this.questions = questions;
         this.councils = councils;
@@ -105,7 +106,8 @@ public class DaysAhead {
                         councils.of(days),
                         conditions(days),
                         questions.reviews(days),
-                        deadlines.within(days.firsts(), days.lasts(), days.most()).stream().map(Dated::of),
+                        deadlines.within(days.firsts(), days.lasts(), days.most()).stream()
+                                .map(Dated::of),
                         encounters.between(from, to),
                         tasks)
                 .flatMap(it -> it)

@@ -56,7 +56,12 @@ class MilestoneDays {
     }
 
     private Stream<Dated> find(DaysAsked days, boolean includeApproved) {
-        return days.bind(access.bind(jdbc.sql(DAYS)), calendar).param("approved", includeApproved).query(Rows.of(Day.class)).list().stream()
+        return days
+                .bind(access.bind(jdbc.sql(DAYS)), calendar)
+                .param("approved", includeApproved)
+                .query(Rows.of(Day.class))
+                .list()
+                .stream()
                 .map(this::dated);
     }
 

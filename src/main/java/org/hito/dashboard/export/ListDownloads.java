@@ -69,7 +69,8 @@ class ListDownloads implements HandlerInterceptor, WebMvcConfigurer {
         byte[] file = new ListWorkbook(texts, locale, calendar.zone()).write(lists, warning);
         reading.exported(path + "?" + request.getQueryString(), "xlsx");
 
-        String name = PlainName.of(texts.getMessage(lists.get(0).title(), locale)).replace(' ', '-');
+        String name =
+                PlainName.of(texts.getMessage(lists.get(0).title(), locale)).replace(' ', '-');
         response.setContentType("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet");
         response.setHeader("Content-Disposition", "attachment; filename=\"" + name + ".xlsx\"");
         response.getOutputStream().write(file);

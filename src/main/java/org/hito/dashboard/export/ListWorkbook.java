@@ -84,7 +84,9 @@ final class ListWorkbook {
             Object value = cell instanceof OffsetDateTime time ? time.toInstant() : cell;
             if (value instanceof Number number) {
                 sheet.value(row, column, number);
-                sheet.style(row, column).format(number.doubleValue() % 1 == 0 ? "#,##0" : "#,##0.00##").set();
+                sheet.style(row, column)
+                        .format(number.doubleValue() % 1 == 0 ? "#,##0" : "#,##0.00##")
+                        .set();
             } else if (value instanceof LocalDate day) {
                 sheet.value(row, column, day);
                 sheet.style(row, column).format("yyyy-mm-dd").set();

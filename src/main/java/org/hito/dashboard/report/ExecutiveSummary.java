@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.dashboard.cockpit.Cockpit;
 import org.hito.dashboard.report.PendingDecisions.PendingDecision;
-import org.hito.dashboard.status.Health;
 import org.hito.dashboard.status.Health.Money;
 import org.hito.dashboard.status.Level;
 
@@ -23,11 +22,14 @@ public record ExecutiveSummary(List<Cockpit.Line> lines, List<PendingDecision> p
     public record FundingBar(String initiative, String currency, BigDecimal needed, BigDecimal pledged) {
 
         public int percent() {
-            return pledged.movePointRight(2).divide(needed, 0, RoundingMode.HALF_UP).intValue();
+            return pledged.movePointRight(2)
+                    .divide(needed, 0, RoundingMode.HALF_UP)
+                    .intValue();
         }
     }
 
-    static final Comparator<Cockpit.Line> WORST_FIRST = Comparator.comparing((Cockpit.Line it) -> it.health().overall())
+    static final Comparator<Cockpit.Line> WORST_FIRST = Comparator.comparing(
+                    (Cockpit.Line it) -> it.health().overall())
             .thenComparingInt(Cockpit.Line::lateBy)
             .reversed()
             .thenComparing(it -> it.initiative().name());
@@ -37,13 +39,19 @@ public record ExecutiveSummary(List<Cockpit.Line> lines, List<PendingDecision> p
     static ExecutiveSummary of(List<Chapter> chapters) {
         return new ExecutiveSummary(
                 chapters.stream().map(Chapter::line).toList(),
-                chapters.stream().flatMap(it -> it.pending().stream()).sorted(PendingDecisions.ORDER).toList());
+                chapters.stream()
+                        .flatMap(it -> it.pending().stream())
+                        .sorted(PendingDecisions.ORDER)
+                        .toList());
     }
 
     /** The number of initiatives at each level, worst first. */
     public Map<Level, Long> counts() {
         return lines.stream()
-                .collect(Collectors.groupingBy(it -> it.health().overall(), () -> new TreeMap<>(Comparator.<Level>reverseOrder()), Collectors.counting()));
+                .collect(Collectors.groupingBy(
+                        it -> it.health().overall(),
+                        () -> new TreeMap<>(Comparator.<Level>reverseOrder()),
+                        Collectors.counting()));
     }
 
     /** One total per currency. Gaps are added up, because one initiative's surplus does not fund another. */
@@ -58,12 +66,18 @@ public record ExecutiveSummary(List<Cockpit.Line> lines, List<PendingDecision> p
         List<FundingBar> bars = new ArrayList<>();
         for (Cockpit.Line line : lines) {
             for (Money money : line.money()) {
-                if (money.needed() != null && money.needed().signum() > 0 && line.initiative().status().open()) {
-                    bars.add(new FundingBar(line.initiative().name(), money.currency(), money.needed(), money.pledged()));
+                if (money.needed() != null
+                        && money.needed().signum() > 0
+                        && line.initiative().status().open()) {
+                    bars.add(new FundingBar(
+                            line.initiative().name(), money.currency(), money.needed(), money.pledged()));
                 }
             }
         }
-        return bars.stream().sorted(Comparator.comparingInt(FundingBar::percent)).limit(BARS).toList();
+        return bars.stream()
+                .sorted(Comparator.comparingInt(FundingBar::percent))
+                .limit(BARS)
+                .toList();
     }
 
     public String initiativeOf(PendingDecision decision) {
@@ -78,7 +92,10 @@ public record ExecutiveSummary(List<Cockpit.Line> lines, List<PendingDecision> p
     private static Money add(Money a, Money b) {
         return new Money(
                 a.currency(),
-                Stream.of(a.needed(), b.needed()).filter(Objects::nonNull).reduce(BigDecimal::add).orElse(null),
+                Stream.of(a.needed(), b.needed())
+                        .filter(Objects::nonNull)
+                        .reduce(BigDecimal::add)
+                        .orElse(null),
                 a.pledged().add(b.pledged()),
                 a.received().add(b.received()),
                 a.spent().add(b.spent()),

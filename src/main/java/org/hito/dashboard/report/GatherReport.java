@@ -2,8 +2,6 @@ package org.hito.dashboard.report;
 
 import static java.util.stream.Collectors.groupingBy;
 
-import org.hito.operation.year.VisibleYears;
-import org.hito.operation.year.RunningYears;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +15,8 @@ import org.hito.dashboard.cockpit.Cockpit;
 import org.hito.dashboard.report.PendingDecisions.PendingDecision;
 import org.hito.initiative.InitiativeList;
 import org.hito.operation.year.RunningYear;
+import org.hito.operation.year.RunningYears;
+import org.hito.operation.year.VisibleYears;
 import org.hito.organisation.enrolment.Participation;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -50,7 +50,17 @@ public class GatherReport {
     private final ReportProgress progress;
     private final KnownDifferences differences;
 
-    GatherReport(Cockpit cockpit, PendingDecisions pending, DecisionRegister decisions, RunningYears years, VisibleYears visibleYears, ReadIndicators indicators, ProjectList projects, Participation participation, ReportProgress progress, KnownDifferences differences) {
+    GatherReport(
+            Cockpit cockpit,
+            PendingDecisions pending,
+            DecisionRegister decisions,
+            RunningYears years,
+            VisibleYears visibleYears,
+            ReadIndicators indicators,
+            ProjectList projects,
+            Participation participation,
+            ReportProgress progress,
+            KnownDifferences differences) {
         this.cockpit = cockpit;
         this.pending = pending;
         this.decisions = decisions;
@@ -67,7 +77,8 @@ public class GatherReport {
     @Transactional(readOnly = true)
     public Preview preview(InitiativeList.Filter filter, int limit) {
         PageOf<Cockpit.Line> page = cockpit.page(filter, null, limit, 0);
-        List<Cockpit.Line> lines = page.items().stream().sorted(ExecutiveSummary.WORST_FIRST).toList();
+        List<Cockpit.Line> lines =
+                page.items().stream().sorted(ExecutiveSummary.WORST_FIRST).toList();
         return new Preview(new ExecutiveSummary(lines, pending.of(lines)), page.next() == null);
     }
 
@@ -86,7 +97,8 @@ public class GatherReport {
 
     private List<Chapter> chapters(List<Cockpit.Line> lines, LocalDate from, LocalDate to) {
         List<UUID> ids = lines.stream().map(it -> it.initiative().id()).toList();
-        Map<UUID, List<PendingDecision>> pendingOf = pending.of(lines).stream().collect(groupingBy(PendingDecision::initiative));
+        Map<UUID, List<PendingDecision>> pendingOf =
+                pending.of(lines).stream().collect(groupingBy(PendingDecision::initiative));
         Map<UUID, List<Decision>> decisionsOf = decisions.ofEach(ids, from, to, PageLimit.DEFAULT);
         Map<UUID, RunningYear> yearOf = years.of(ids);
         Map<UUID, List<ReadIndicator>> indicatorsOf = indicators.latest(lines.stream()
@@ -94,7 +106,8 @@ public class GatherReport {
                 .filter(it -> it.status().open())
                 .map(InitiativeList.Row::id)
                 .toList());
-        Map<UUID, List<ProjectSummary>> projectsOf = projects.in(ids).stream().collect(groupingBy(ProjectSummary::initiative));
+        Map<UUID, List<ProjectSummary>> projectsOf =
+                projects.in(ids).stream().collect(groupingBy(ProjectSummary::initiative));
         return lines.stream()
                 .map(line -> {
                     UUID id = line.initiative().id();

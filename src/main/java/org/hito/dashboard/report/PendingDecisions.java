@@ -25,9 +25,18 @@ import org.springframework.stereotype.Component;
 @Component
 public class PendingDecisions {
 
-    public record PendingDecision(UUID initiative, boolean byCouncil, String title, String forum, LocalDate since, @Nullable LocalDate due, String path) {}
+    public record PendingDecision(
+            UUID initiative,
+            boolean byCouncil,
+            String title,
+            String forum,
+            LocalDate since,
+            @Nullable LocalDate due,
+            String path) {}
 
-    static final Comparator<PendingDecision> ORDER = Comparator.comparing(PendingDecision::byCouncil).reversed().thenComparing(PendingDecision::due, Comparator.nullsLast(Comparator.<LocalDate>naturalOrder()))
+    static final Comparator<PendingDecision> ORDER = Comparator.comparing(PendingDecision::byCouncil)
+            .reversed()
+            .thenComparing(PendingDecision::due, Comparator.nullsLast(Comparator.<LocalDate>naturalOrder()))
             .thenComparing(PendingDecision::title);
 
     private static final Set<String> GATE_FORMS = Set.of("decide-gate", "decide-unmet");
@@ -39,7 +48,13 @@ public class PendingDecisions {
     private final CommunityCalendar calendar;
     private final ReportText text;
 
-    PendingDecisions(UndecidedItems items, InboxTasks tasks, ProjectList projects, ItemTitles titles, CommunityCalendar calendar, ReportText text) {
+    PendingDecisions(
+            UndecidedItems items,
+            InboxTasks tasks,
+            ProjectList projects,
+            ItemTitles titles,
+            CommunityCalendar calendar,
+            ReportText text) {
         this.items = items;
         this.tasks = tasks;
         this.projects = projects;
@@ -64,7 +79,7 @@ public class PendingDecisions {
         return items.of(initiatives).stream()
                 .map(it -> new PendingDecision(
                         it.initiative(),
- true,
+                        true,
                         titles.say(it.title()),
                         it.body(),
                         calendar.dayOf(it.submittedAt()),
@@ -80,7 +95,8 @@ public class PendingDecisions {
                 .flatMap(project -> reviews.getOrDefault(project.id(), List.of()).stream()
                         .map(task -> new PendingDecision(
                                 project.initiative(),
-                                false, project.name(),
+                                false,
+                                project.name(),
                                 text.get("report.gate-review"),
                                 calendar.dayOf(task.created()),
                                 day(task.due()),

@@ -68,7 +68,16 @@ public class ReportPaper {
     private final Logos logos;
     private final ReportProgress progress;
 
-    ReportPaper(ReportRows content, ReportText text, PlanMoved planMoved, PdfPrinter printer, Clock clock, CommunityCalendar calendar, CommunityProfile community, Logos logos, ReportProgress progress) {
+    ReportPaper(
+            ReportRows content,
+            ReportText text,
+            PlanMoved planMoved,
+            PdfPrinter printer,
+            Clock clock,
+            CommunityCalendar calendar,
+            CommunityProfile community,
+            Logos logos,
+            ReportProgress progress) {
         this.content = content;
         this.text = text;
         this.planMoved = planMoved;
@@ -95,7 +104,8 @@ public class ReportPaper {
                 "parts", chapters.stream().map(this::part).toList());
         return printer.print(
                 new PdfSheet("report/report-paper", values, language, UUID.randomUUID(), clock.instant()),
-                page -> progress.tell(GatherReport.LOADED + DRAWING * Math.min(page, chapters.size()) / Math.max(1, chapters.size())));
+                page -> progress.tell(GatherReport.LOADED
+                        + DRAWING * Math.min(page, chapters.size()) / Math.max(1, chapters.size())));
     }
 
     private Table statuses(ExecutiveSummary summary) {
@@ -105,13 +115,23 @@ public class ReportPaper {
         return table(
                 "report.statuses",
                 List.of("initiative", "phase", "status", "main-reason"),
-                rows(summary.lines(), it -> row(it.initiative().name(), text.stage(it.initiative()), it.health().overall(), content.mainReason(it.health()))),
+                rows(
+                        summary.lines(),
+                        it -> row(
+                                it.initiative().name(),
+                                text.stage(it.initiative()),
+                                it.health().overall(),
+                                content.mainReason(it.health()))),
                 counts.isEmpty() ? text.get("report.empty") : counts);
     }
 
     private Table totals(ExecutiveSummary summary) {
         List<List<Object>> totals = ReportRows.money(summary.totals());
-        return table("report.totals", ReportSection.MONEY.columns(), totals, text.get(totals.isEmpty() ? "report.totals.none" : "report.totals.note"));
+        return table(
+                "report.totals",
+                ReportSection.MONEY.columns(),
+                totals,
+                text.get(totals.isEmpty() ? "report.totals.none" : "report.totals.note"));
     }
 
     private Table pending(ExecutiveSummary summary) {
@@ -119,12 +139,19 @@ public class ReportPaper {
         return table(
                 ReportSection.PENDING.titleKey(),
                 List.of("matter", "initiative", "forum", "due"),
-                rows(summary.pending().subList(0, Math.min(URGENT, count)), it -> row(it.title(), summary.initiativeOf(it), it.forum(), it.due())),
-                count > URGENT ? text.get("report.pending.more", count - URGENT) : count == 0 ? text.get("report.pending.none") : "");
+                rows(
+                        summary.pending().subList(0, Math.min(URGENT, count)),
+                        it -> row(it.title(), summary.initiativeOf(it), it.forum(), it.due())),
+                count > URGENT
+                        ? text.get("report.pending.more", count - URGENT)
+                        : count == 0 ? text.get("report.pending.none") : "");
     }
 
     private Bar bar(FundingBar bar) {
-        return new Bar(bar.initiative(), Math.min(100, bar.percent()), text.get("report.bar", bar.percent(), text.format(bar.needed()), bar.currency()));
+        return new Bar(
+                bar.initiative(),
+                Math.min(100, bar.percent()),
+                text.get("report.bar", bar.percent(), text.format(bar.needed()), bar.currency()));
     }
 
     private Part part(Chapter chapter) {
@@ -151,10 +178,16 @@ public class ReportPaper {
     private String note(ReportSection section, Chapter chapter) {
         RunningYear running = chapter.year();
         if (section == ReportSection.PLAN && running != null) {
-            return text.get("report.plan.note", String.valueOf(running.year().number()), running.done(), running.actions().size());
+            return text.get(
+                    "report.plan.note",
+                    String.valueOf(running.year().number()),
+                    running.done(),
+                    running.actions().size());
         }
         return section == ReportSection.MILESTONES
-                ? Stream.of(Phase.values()).map(it -> it.milestone() + ": " + text.get("Phase." + it)).collect(Collectors.joining(" · "))
+                ? Stream.of(Phase.values())
+                        .map(it -> it.milestone() + ": " + text.get("Phase." + it))
+                        .collect(Collectors.joining(" · "))
                 : "";
     }
 
@@ -165,9 +198,17 @@ public class ReportPaper {
                 .boxed()
                 .toList();
         List<Cell> headings = used.stream()
-                .map(i -> new Cell(text.heading(columns.get(i)), rows.stream().anyMatch(it -> it.get(i) instanceof Number) ? "num" : ""))
+                .map(i -> new Cell(
+                        text.heading(columns.get(i)),
+                        rows.stream().anyMatch(it -> it.get(i) instanceof Number) ? "num" : ""))
                 .toList();
-        return new Table(text.get(title), headings, rows.stream().map(it -> used.stream().map(it::get).map(this::cell).toList()).toList(), note);
+        return new Table(
+                text.get(title),
+                headings,
+                rows.stream()
+                        .map(it -> used.stream().map(it::get).map(this::cell).toList())
+                        .toList(),
+                note);
     }
 
     private Cell cell(Object value) {

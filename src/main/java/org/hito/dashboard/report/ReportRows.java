@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.function.Function;
 import org.hito.council.item.ItemTitles;
 import org.hito.dashboard.PlanMoved;
-import org.hito.initiative.MilestonePlan.Move;
 import org.hito.dashboard.cockpit.Cockpit;
 import org.hito.dashboard.cockpit.Stations.Station;
 import org.hito.dashboard.cockpit.Stations.Why;
 import org.hito.dashboard.status.Health;
 import org.hito.initiative.InitiativeList;
+import org.hito.initiative.MilestonePlan.Move;
 import org.hito.initiative.Phase;
 import org.hito.initiative.SettledThings;
 import org.hito.operation.year.RunningYear;
@@ -38,7 +38,12 @@ class ReportRows {
     private final CommunityCalendar calendar;
     private final SettledThings settled;
 
-    ReportRows(ReportText text, PlanMoved planMoved, ItemTitles titles, CommunityCalendar calendar, SettledThings settled) {
+    ReportRows(
+            ReportText text,
+            PlanMoved planMoved,
+            ItemTitles titles,
+            CommunityCalendar calendar,
+            SettledThings settled) {
         this.text = text;
         this.planMoved = planMoved;
         this.titles = titles;
@@ -53,7 +58,13 @@ class ReportRows {
             case MILESTONES -> rows(line.stations(), it -> milestone(line, it));
             case PENDING -> rows(chapter.pending(), it -> row(it.title(), it.forum(), it.since(), it.due()));
             case MONEY -> money(line.money());
-            case DECISIONS -> rows(chapter.decisions(), it -> row(titles.say(it.title()), text.get("status." + it.outcome()), calendar.dayOf(it.decidedAt())));
+            case DECISIONS ->
+                rows(
+                        chapter.decisions(),
+                        it -> row(
+                                titles.say(it.title()),
+                                text.get("status." + it.outcome()),
+                                calendar.dayOf(it.decidedAt())));
             case STATUS -> rows(line.health().dimensions(), this::rating);
             case PLAN -> chapter.year() == null ? List.of() : plan(chapter.year());
             case INDICATORS -> rows(chapter.indicators(), this::indicator);
@@ -63,7 +74,17 @@ class ReportRows {
     }
 
     static List<List<Object>> money(List<Health.Money> money) {
-        return rows(money, it -> row(it.currency(), it.needed(), it.pledged(), it.received(), it.spent(), it.needed() == null ? null : it.gap(), it.overdue(), it.projectFunds()));
+        return rows(
+                money,
+                it -> row(
+                        it.currency(),
+                        it.needed(),
+                        it.pledged(),
+                        it.received(),
+                        it.spent(),
+                        it.needed() == null ? null : it.gap(),
+                        it.overdue(),
+                        it.projectFunds()));
     }
 
     String mainReason(Health health) {
@@ -83,7 +104,13 @@ class ReportRows {
         } else {
             Station next = line.stations().get(phase.ordinal());
             Move move = planMoved.of(initiative, phase);
-            cells.addAll(row(phase.milestone(), next.milestone().planned(), expected(next), line.lateBy(), move.from(), move.workingDays()));
+            cells.addAll(row(
+                    phase.milestone(),
+                    next.milestone().planned(),
+                    expected(next),
+                    line.lateBy(),
+                    move.from(),
+                    move.workingDays()));
         }
         cells.addAll(row(line.health().overall(), mainReason(line.health())));
         return cells;
@@ -92,10 +119,18 @@ class ReportRows {
     private List<Object> milestone(Cockpit.Line line, Station station) {
         Phase phase = station.milestone().phase();
         if (station.milestone().broughtIn()) {
-            return row(phase.milestone(), null, null, station.reached(), null, null, text.get("platform.phase.elsewhere"));
+            return row(
+                    phase.milestone(), null, null, station.reached(), null, null, text.get("platform.phase.elsewhere"));
         }
         Move move = planMoved.of(line.initiative(), phase);
-        return row(phase.milestone(), station.milestone().planned(), expected(station), station.reached(), move.from(), move.workingDays(), null);
+        return row(
+                phase.milestone(),
+                station.milestone().planned(),
+                expected(station),
+                station.reached(),
+                move.from(),
+                move.workingDays(),
+                null);
     }
 
     /** A date, or the reason why there is none. */
@@ -119,7 +154,12 @@ class ReportRows {
         boolean approved = running.year().approvedAt() != null;
         return rows(running.actions(), it -> {
             String state = it.late(calendar.today()) ? "OVERDUE" : it.status().name();
-            return row(it.name(), it.owner(), it.end(), it.progress(), text.get("report.action." + (approved ? state : "PROPOSED")));
+            return row(
+                    it.name(),
+                    it.owner(),
+                    it.end(),
+                    it.progress(),
+                    text.get("report.action." + (approved ? state : "PROPOSED")));
         });
     }
 

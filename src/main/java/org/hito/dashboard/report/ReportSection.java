@@ -7,7 +7,17 @@ import java.util.List;
  * ones at the end.
  */
 enum ReportSection {
-    INITIATIVES("reference", "phase", "milestone", "planned", "expected", "late", "first", "moved", "status", "main-reason"),
+    INITIATIVES(
+            "reference",
+            "phase",
+            "milestone",
+            "planned",
+            "expected",
+            "late",
+            "first",
+            "moved",
+            "status",
+            "main-reason"),
     MILESTONES("milestone", "planned", "expected", "reached", "first", "moved", "elsewhere"),
     PENDING("matter", "forum", "since", "due"),
     MONEY(

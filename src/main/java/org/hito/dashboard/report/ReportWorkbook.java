@@ -31,14 +31,19 @@ public class ReportWorkbook {
             for (ReportSection section : ReportSection.values()) {
                 sheet(workbook, section.titleKey(), prepend("initiative", section.columns()), rows(section, chapters));
             }
-            sheet(workbook, "report.totals", ReportSection.MONEY.columns(), ReportRows.money(ExecutiveSummary.of(chapters).totals()));
+            sheet(
+                    workbook,
+                    "report.totals",
+                    ReportSection.MONEY.columns(),
+                    ReportRows.money(ExecutiveSummary.of(chapters).totals()));
         }
     }
 
     private List<List<Object>> rows(ReportSection section, List<Chapter> chapters) {
         List<List<Object>> rows = new ArrayList<>();
         for (Chapter chapter : chapters) {
-            content.of(section, chapter).forEach(it -> rows.add(prepend(chapter.line().initiative().name(), it)));
+            content.of(section, chapter)
+                    .forEach(it -> rows.add(prepend(chapter.line().initiative().name(), it)));
         }
         if (section == ReportSection.INITIATIVES) {
             chapters.stream()
@@ -73,7 +78,9 @@ public class ReportWorkbook {
             sheet.style(row, column).format("yyyy-mm-dd").set();
         } else if (value instanceof BigDecimal amount) {
             sheet.value(row, column, amount);
-            sheet.style(row, column).format(amount.stripTrailingZeros().scale() <= 0 ? "#,##0" : "#,##0.00").set();
+            sheet.style(row, column)
+                    .format(amount.stripTrailingZeros().scale() <= 0 ? "#,##0" : "#,##0.00")
+                    .set();
         } else if (value instanceof Number number) {
             sheet.value(row, column, number);
         } else if (!value.equals(ReportRows.BLANK)) {

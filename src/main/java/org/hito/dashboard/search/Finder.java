@@ -70,8 +70,9 @@ public class Finder {
         // the list goes by name, and from the text on come those that begin with it
         String there =
                 Cursor.of(text.strip().toLowerCase(Locale.ROOT), new UUID(0, 0)).encoded();
-        List<InitiativeList.Row> further =
-                first.size() < limit ? List.of() : list.page(filter, there, limit).items();
+        List<InitiativeList.Row> further = first.size() < limit
+                ? List.of()
+                : list.page(filter, there, limit).items();
         return Stream.of(
                         first.stream().filter(begins),
                         further.stream().filter(begins),

@@ -43,8 +43,10 @@ class AlertAccess {
                 }
             }
         });
-        Map<UUID, ClosedPapers> recusals = byYear.isEmpty() ? Map.of() : rounds.papersClosed(Set.copyOf(byYear.values()));
-        byYear.values().removeIf(it -> recusals.getOrDefault(it, ClosedPapers.NONE).all());
+        Map<UUID, ClosedPapers> recusals =
+                byYear.isEmpty() ? Map.of() : rounds.papersClosed(Set.copyOf(byYear.values()));
+        byYear.values()
+                .removeIf(it -> recusals.getOrDefault(it, ClosedPapers.NONE).all());
         byProject.values().retainAll(projects.seen(Set.copyOf(byProject.values())));
         readable.addAll(byYear.keySet());
         readable.addAll(byProject.keySet());

@@ -114,7 +114,14 @@ final class AlertFinder {
         Coverage coverage = totals.coverage();
         if (coverage != null && coverage.missing().signum() > 0) {
             int percent = 100 - coverage.promisedPercent();
-            add(Signal.FUNDING_GAP, percent, ReadRule.INITIATIVE, home + "/funding", coverage.missing(), coverage.currency(), percent);
+            add(
+                    Signal.FUNDING_GAP,
+                    percent,
+                    ReadRule.INITIATIVE,
+                    home + "/funding",
+                    coverage.missing(),
+                    coverage.currency(),
+                    percent);
         }
     }
 
@@ -132,7 +139,12 @@ final class AlertFinder {
             // during execution, tasks take their due date from the deliverable that was reported above
             if (project.id().equals(task.project()) && !task.due().equals(project.deliverableDue())) {
                 boolean gate = ProjectModels.DECISIONS.contains(task.element());
-                addIfPast(gate ? Signal.GATE_OVERDUE : Signal.PROJECT_TASK_OVERDUE, task.due(), ReadRule.TASK, url, project.name());
+                addIfPast(
+                        gate ? Signal.GATE_OVERDUE : Signal.PROJECT_TASK_OVERDUE,
+                        task.due(),
+                        ReadRule.TASK,
+                        url,
+                        project.name());
             }
         }
     }

@@ -41,7 +41,15 @@ public class InitiativeHealth {
     private final Moments moments;
     private final Amounts amounts;
 
-    InitiativeHealth(Initiatives initiatives, InitiativeAccess access, StatusFactsLoader loader, AlertAccess alertAccess, Decisions decisions, MessageSource messages, Moments moments, Amounts amounts) {
+    InitiativeHealth(
+            Initiatives initiatives,
+            InitiativeAccess access,
+            StatusFactsLoader loader,
+            AlertAccess alertAccess,
+            Decisions decisions,
+            MessageSource messages,
+            Moments moments,
+            Amounts amounts) {
         this.initiatives = initiatives;
         this.access = access;
         this.loader = loader;
@@ -56,8 +64,8 @@ public class InitiativeHealth {
     @Transactional(readOnly = true)
     public Health of(UUID id) {
         Initiative initiative = access.visible(id);
-        return Objects.requireNonNull(
-                compute(List.of(initiative), Map.of(id, access.sight(initiative))).get(id));
+        return Objects.requireNonNull(compute(List.of(initiative), Map.of(id, access.sight(initiative)))
+                .get(id));
     }
 
     /**

@@ -35,7 +35,13 @@ class StatusFactsLoader {
     private final JdbcClient jdbc;
     private final CommunityCalendar calendar;
 
-    StatusFactsLoader(RunningYears years, ReadIndicators indicators, FundingSummaries funding, RunningProjects projects, JdbcClient jdbc, CommunityCalendar calendar) {
+    StatusFactsLoader(
+            RunningYears years,
+            ReadIndicators indicators,
+            FundingSummaries funding,
+            RunningProjects projects,
+            JdbcClient jdbc,
+            CommunityCalendar calendar) {
         this.years = years;
         this.indicators = indicators;
         this.funding = funding;

@@ -32,7 +32,14 @@ class CouncilsPage {
     private final InitiativeList initiatives;
     private final InitiativeRows rows;
 
-    CouncilsPage(SessionSchedule schedule, RoundList rounds, MinutesList minutes, Bodies bodies, DecisionRegister decisions, InitiativeList initiatives, InitiativeRows rows) {
+    CouncilsPage(
+            SessionSchedule schedule,
+            RoundList rounds,
+            MinutesList minutes,
+            Bodies bodies,
+            DecisionRegister decisions,
+            InitiativeList initiatives,
+            InitiativeRows rows) {
         this.schedule = schedule;
         this.rounds = rounds;
         this.minutes = minutes;
@@ -46,10 +53,13 @@ class CouncilsPage {
     String councils(@RequestParam(required = false) @Nullable String after, Model model) {
         model.addAttribute("sessions", schedule.upcoming());
         model.addAttribute("votes", rounds.page(new RoundList.Filter(null, null, RoundStatus.OPEN), after, VOTES));
-        model.addAttribute("decisions", decisions.page(DecisionFilter.ALL, null, RECENT).items());
-        List<Minutes> latest = minutes.page(new MinutesList.Filter(null, null, null), null, RECENT).items();
+        model.addAttribute(
+                "decisions", decisions.page(DecisionFilter.ALL, null, RECENT).items());
+        List<Minutes> latest = minutes.page(new MinutesList.Filter(null, null, null), null, RECENT)
+                .items();
         model.addAttribute("minutes", latest);
-        model.addAttribute("councilNames", bodies.names(latest.stream().map(Minutes::body).toList()));
+        model.addAttribute(
+                "councilNames", bodies.names(latest.stream().map(Minutes::body).toList()));
         model.addAttribute("initiatives", rows.worstFirst(initiatives.first(INITIATIVES)));
         return "portfolio/councils";
     }

@@ -20,22 +20,26 @@ class DashboardMenu {
 
     @Bean
     MenuEntry initiativesMenuEntry() {
-        return MenuEntry.of(MenuSection.INITIATIVES, 10, "menu.initiatives", "/initiatives").including("/cockpit", "/indicators", "/contributions", "/representations");
+        return MenuEntry.of(MenuSection.INITIATIVES, 10, "menu.initiatives", "/initiatives")
+                .including("/cockpit", "/indicators", "/contributions", "/representations");
     }
 
     @Bean
     MenuEntry activityMenuEntry() {
-        return MenuEntry.of(MenuSection.INITIATIVES, 20, "portfolio.lately.title", "/lately").onlyFor(Role.DIRECTOR, Role.PROFESSIONAL, Role.SECRETARY, Role.AUDITOR);
+        return MenuEntry.of(MenuSection.INITIATIVES, 20, "portfolio.lately.title", "/lately")
+                .onlyFor(Role.DIRECTOR, Role.PROFESSIONAL, Role.SECRETARY, Role.AUDITOR);
     }
 
     @Bean
     MenuEntry councilsMenuEntry() {
-        return MenuEntry.of(MenuSection.COUNCILS, 10, "menu.councils", "/councils").including("/sessions", "/rounds", "/opinions");
+        return MenuEntry.of(MenuSection.COUNCILS, 10, "menu.councils", "/councils")
+                .including("/sessions", "/rounds", "/opinions");
     }
 
     @Bean
     MenuEntry agendaMenuEntry() {
-        return MenuEntry.of(MenuSection.COUNCILS, 20, "portfolio.ahead.title", "/cockpit/council").onlyFor(Role.DIRECTOR, Role.PROFESSIONAL, Role.SECRETARY);
+        return MenuEntry.of(MenuSection.COUNCILS, 20, "portfolio.ahead.title", "/cockpit/council")
+                .onlyFor(Role.DIRECTOR, Role.PROFESSIONAL, Role.SECRETARY);
     }
 
     @Bean
@@ -45,17 +49,20 @@ class DashboardMenu {
 
     @Bean
     MenuEntry reportsMenuEntry() {
-        return MenuEntry.of(MenuSection.REPORTS, 10, "MenuSection.REPORTS", "/reports").including("/cockpit/report");
+        return MenuEntry.of(MenuSection.REPORTS, 10, "MenuSection.REPORTS", "/reports")
+                .including("/cockpit/report");
     }
 
     @Bean
     MenuEntry auditMenuEntry() {
-        return MenuEntry.of(MenuSection.AUDIT, 10, "portfolio.audit.streams", "/audit").onlyFor(Role.AUDITOR);
+        return MenuEntry.of(MenuSection.AUDIT, 10, "portfolio.audit.streams", "/audit")
+                .onlyFor(Role.AUDITOR);
     }
 
     @Bean
     MenuEntry systemLogMenuEntry() {
-        return MenuEntry.of(MenuSection.AUDIT, 70, "portfolio.audit.system", "/audit/system").onlyFor(Role.AUDITOR);
+        return MenuEntry.of(MenuSection.AUDIT, 70, "portfolio.audit.system", "/audit/system")
+                .onlyFor(Role.AUDITOR);
     }
 
     @Bean
@@ -65,17 +72,20 @@ class DashboardMenu {
 
     @Bean
     SectionPage drillSectionPage() {
-        return SectionPage.of(InitiativeSection.PLAN, 70, "menu.initiative.drill", "/drill").when(reader -> reader.initiative().status().open());
+        return SectionPage.of(InitiativeSection.PLAN, 70, "menu.initiative.drill", "/drill")
+                .when(reader -> reader.initiative().status().open());
     }
 
     @Bean
     SectionPage decisionsSectionPage() {
-        return SectionPage.of(InitiativeSection.GOVERNANCE, 10, "council.decisions.title", "/council").when(Reader::seesDecisions);
+        return SectionPage.of(InitiativeSection.GOVERNANCE, 10, "council.decisions.title", "/council")
+                .when(Reader::seesDecisions);
     }
 
     @Bean
     SectionPage activitySectionPage() {
-        return SectionPage.of(InitiativeSection.HISTORY, 10, "menu.initiative.activity", "/history").when(Reader::seesDecisions);
+        return SectionPage.of(InitiativeSection.HISTORY, 10, "menu.initiative.activity", "/history")
+                .when(Reader::seesDecisions);
     }
 
     @Bean

@@ -37,8 +37,9 @@ class HomePage {
         model.addAttribute("directs", desk.person().has(Role.DIRECTOR));
         model.addAttribute("administers", desk.person().has(Role.ADMINISTRATOR));
         model.addAttribute("steps", desk.person().has(Role.ADMINISTRATOR) ? steps.standing() : List.of());
-        Map<Boolean, List<InitiativeRows.Line>> byAttention = rows.worstFirst(desk.mine().isEmpty() ? desk.before() : desk.mine()).stream()
-                .collect(Collectors.partitioningBy(line -> line.level().needsAttention()));
+        Map<Boolean, List<InitiativeRows.Line>> byAttention =
+                rows.worstFirst(desk.mine().isEmpty() ? desk.before() : desk.mine()).stream()
+                        .collect(Collectors.partitioningBy(line -> line.level().needsAttention()));
         model.addAttribute("attention", byAttention.get(true));
         model.addAttribute("withoutAlerts", byAttention.get(false));
         model.addAttribute("tasks", tasks(desk));

@@ -50,14 +50,21 @@ class InitiativeRows {
     }
 
     List<Line> of(List<InitiativeList.Row> rows) {
-        List<UUID> readable = rows.stream().filter(InitiativeList.Row::whole).map(InitiativeList.Row::id).toList();
+        List<UUID> readable = rows.stream()
+                .filter(InitiativeList.Row::whole)
+                .map(InitiativeList.Row::id)
+                .toList();
         Map<UUID, Health> statuses = readable.isEmpty() ? Map.of() : health.of(readable);
         return rows.stream()
-                .map(row -> row.whole() ? new Line(row, frames.line(row), statuses.get(row.id()), delay.of(row)) : new Line(row, null, null, 0))
+                .map(row -> row.whole()
+                        ? new Line(row, frames.line(row), statuses.get(row.id()), delay.of(row))
+                        : new Line(row, null, null, 0))
                 .toList();
     }
 
     List<Line> worstFirst(List<InitiativeList.Row> rows) {
-        return of(rows).stream().sorted(Comparator.comparing(Line::level).reversed()).toList();
+        return of(rows).stream()
+                .sorted(Comparator.comparing(Line::level).reversed())
+                .toList();
     }
 }

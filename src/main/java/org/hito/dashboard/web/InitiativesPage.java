@@ -43,14 +43,17 @@ class InitiativesPage {
         model.addAttribute("phases", Phase.values());
         model.addAttribute("namesOnly", namesOnly(page));
         model.addAttribute("page", page.with(rows::of));
-        ListExport.offer(model, "initiatives", next -> list.page(filter, next, PageLimit.MAX).with(rows::of))
+        ListExport.offer(model, "initiatives", next -> list.page(filter, next, PageLimit.MAX)
+                        .with(rows::of))
                 .column("reference", it -> it.row().reference())
                 .column("name", it -> it.row().name())
                 .column("stage", it -> it.row().whole() ? it.row().status() : null)
                 .column("phase", it -> it.row().whole() ? it.row().phase() : null)
                 .column("director", it -> it.row().whole() ? it.row().leader() : null, InitiativeList.Leader::director)
                 .column("status", it -> it.health(), it -> ListExport.text("health.level." + it.overall()))
-                .column("reasons", it -> it.health(), it -> it.reasons().stream().map(Health.Reason::text).toList());
+                .column("reasons", it -> it.health(), it -> it.reasons().stream()
+                        .map(Health.Reason::text)
+                        .toList());
         return "portfolio/initiatives";
     }
 

@@ -17,7 +17,11 @@ class MarketStepRecords implements RecordDeclaration {
     static final RecordType<MarketStep> TYPE = RecordType.simple(
                     "market-step", "business_market_step", MarketStep::initiative)
             .readableBy(ReadRule.TEAM)
-            .searchable(Searchable.of("market-step", "business_market_step it JOIN organisation o ON o.id = it.organisation", "o.name", "/initiatives/{it.initiative}/markets")
+            .searchable(Searchable.of(
+                            "market-step",
+                            "business_market_step it JOIN organisation o ON o.id = it.organisation",
+                            "o.name",
+                            "/initiatives/{it.initiative}/markets")
                     .matching(Searchable.ORGANISATION)
                     .noting("it.market")
                     .dated("it.reached_on"))

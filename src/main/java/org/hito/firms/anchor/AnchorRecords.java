@@ -21,7 +21,11 @@ class AnchorRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("anchor", "business_anchor")
-                .searchable(Searchable.of("anchor", "business_anchor it JOIN organisation o ON o.id = it.organisation AND it.version = 1", "o.name", "/anchors/{it.id}")
+                .searchable(Searchable.of(
+                                "anchor",
+                                "business_anchor it JOIN organisation o ON o.id = it.organisation AND it.version = 1",
+                                "o.name",
+                                "/anchors/{it.id}")
                         .matching(Searchable.ORGANISATION))
                 .parts("business_pull")
                 .readableBy(TEAM)

@@ -53,7 +53,11 @@ class CommitmentRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("commitment", "actor_commitment")
-                .searchable(Searchable.of("commitment", "(SELECT * FROM actor_commitment WHERE NOT dropped) it", "it.description", "/initiatives/{it.initiative}/commitments"))
+                .searchable(Searchable.of(
+                        "commitment",
+                        "(SELECT * FROM actor_commitment WHERE NOT dropped) it",
+                        "it.description",
+                        "/initiatives/{it.initiative}/commitments"))
                 .parts("business_commitment_result")
                 .readableBy(READERS)
                 .events(

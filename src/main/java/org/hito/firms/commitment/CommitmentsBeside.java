@@ -30,7 +30,10 @@ class CommitmentsBeside implements BesideOverview, OpenAtEnd {
         if (open == 0) {
             return List.of();
         }
-        return List.of(new Line(text("commitment.title"), text("commitment.to-tell", open), "/initiatives/" + initiative.id() + "/commitments"));
+        return List.of(new Line(
+                text("commitment.title"),
+                text("commitment.to-tell", open),
+                "/initiatives/" + initiative.id() + "/commitments"));
     }
 
     /** One line for those that run and one for those of which nobody has said what became of them; each names who made them. */

@@ -33,11 +33,16 @@ class NeedsBeside implements BesideOverview, OpenAtEnd {
     @Override
     public List<Line> beside(Initiative initiative) {
         Sight sight = access.sight(initiative);
-        int open = sight == Sight.TEAM || sight == Sight.AUDIT ? open(initiative.id()).size() : 0;
+        int open = sight == Sight.TEAM || sight == Sight.AUDIT
+                ? open(initiative.id()).size()
+                : 0;
         if (open == 0) {
             return List.of();
         }
-        return List.of(new Line(text("business.needs.title"), text("business.needs.open", open), "/initiatives/" + initiative.id() + "/needs"));
+        return List.of(new Line(
+                text("business.needs.title"),
+                text("business.needs.open", open),
+                "/initiatives/" + initiative.id() + "/needs"));
     }
 
     @Override

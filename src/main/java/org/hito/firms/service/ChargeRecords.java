@@ -92,7 +92,11 @@ class ChargeRecords implements RecordDeclaration {
                         .page("/service-overrides/{id}")
                         .titledByNameOf("organisation", "organisation"),
                 RecordType.of("charge", "service_delivery")
-                        .searchable(Searchable.of("charge", "service_delivery it JOIN organisation o ON o.id = it.organisation JOIN cluster_service s ON s.id = it.service AND it.price_amount IS NOT NULL", "o.name", "/charges/{it.id}")
+                        .searchable(Searchable.of(
+                                        "charge",
+                                        "service_delivery it JOIN organisation o ON o.id = it.organisation JOIN cluster_service s ON s.id = it.service AND it.price_amount IS NOT NULL",
+                                        "o.name",
+                                        "/charges/{it.id}")
                                 .matching(Searchable.ORGANISATION)
                                 .inInitiative("s.initiative")
                                 .noting("s.name")

@@ -17,7 +17,8 @@ public final class TypedAmount {
             "COP", "COP|COL\\$|\\$|(?:DE)?PESOS?(?:COLOMBIANOS?)?|M/?CTE\\.?",
             "USD", "USD|US\\$|U\\$S|\\$|(?:DE)?D[O\u00d3]LAR(?:ES)?|DOLLARS?",
             "EUR", "EUR|\u20ac|(?:DE)?EUROS?");
-    private static final Pattern SCALED = Pattern.compile("(?iu)(.*[0-9])(?=[mt])(mil|thousand)?(mill(?:[o\u00f3]n|ones|ions?|\\.)?)?");
+    private static final Pattern SCALED =
+            Pattern.compile("(?iu)(.*[0-9])(?=[mt])(mil|thousand)?(mill(?:[o\u00f3]n|ones|ions?|\\.)?)?");
     private static final Pattern EITHER = Pattern.compile("-?[0-9]{1,3},[0-9]{3}");
     private static final int MILLION = 6;
     private static final int THOUSAND = 3;

@@ -56,7 +56,9 @@ public final class TypedQuantity {
             return Optional.empty();
         }
         // "$ 325" in a field of millions, and "1,500 millones" anywhere, can each mean two numbers.
-        boolean ambiguous = zeros(given) == 0 ? zeros(expected) > 0 : AMBIGUOUS.matcher(parts.group(2)).matches();
+        boolean ambiguous = zeros(given) == 0
+                ? zeros(expected) > 0
+                : AMBIGUOUS.matcher(parts.group(2)).matches();
         return TypedNumber.read(parts.group(2), decimals)
                 .filter(it -> !ambiguous)
                 .map(it -> TypedNumber.plain(it.scaleByPowerOfTen(zeros(given) - zeros(expected))));
@@ -64,11 +66,16 @@ public final class TypedQuantity {
 
     /** The scale. In a rate such as "casos por mil habitantes", the denominator does not count. */
     private static int zeros(List<String> words) {
-        return words.stream().takeWhile(it -> !it.equals("por")).mapToInt(it -> ZEROS.getOrDefault(it, 0)).sum();
+        return words.stream()
+                .takeWhile(it -> !it.equals("por"))
+                .mapToInt(it -> ZEROS.getOrDefault(it, 0))
+                .sum();
     }
 
     private static List<String> words(String text) {
-        String standard = Normalizer.normalize(text, Normalizer.Form.NFKD).replaceAll("\\p{M}", "").toLowerCase(Locale.ROOT);
+        String standard = Normalizer.normalize(text, Normalizer.Form.NFKD)
+                .replaceAll("\\p{M}", "")
+                .toLowerCase(Locale.ROOT);
         for (Map.Entry<String, String> spelling : SPELLINGS) {
             standard = standard.replaceAll(spelling.getKey(), spelling.getValue());
         }

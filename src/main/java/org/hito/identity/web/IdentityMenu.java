@@ -12,16 +12,20 @@ class IdentityMenu {
 
     @Bean
     MenuEntry peopleMenuEntry() {
-        return MenuEntry.of(MenuSection.ADMINISTRATION, 10, "identity.people.title", "/people").onlyFor(Role.ADMINISTRATOR, Role.AUDITOR).including("/newcomers");
+        return MenuEntry.of(MenuSection.ADMINISTRATION, 10, "identity.people.title", "/people")
+                .onlyFor(Role.ADMINISTRATOR, Role.AUDITOR)
+                .including("/newcomers");
     }
 
     @Bean
     MenuEntry invitationsMenuEntry() {
-        return MenuEntry.of(MenuSection.ADMINISTRATION, 20, "menu.invitations", "/invitations").onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);
+        return MenuEntry.of(MenuSection.ADMINISTRATION, 20, "menu.invitations", "/invitations")
+                .onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);
     }
 
     @Bean
     MenuEntry communityMenuEntry() {
-        return MenuEntry.of(MenuSection.ADMINISTRATION, 30, "community.title", "/community").onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);
+        return MenuEntry.of(MenuSection.ADMINISTRATION, 30, "community.title", "/community")
+                .onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);
     }
 }

@@ -16,7 +16,8 @@ class NotificationMenu {
 
     @Bean
     MenuEntry mailQueueMenuEntry() {
-        return MenuEntry.of(MenuSection.ADMINISTRATION, 40, "notification.queue.menu", "/mail-queue").onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);
+        return MenuEntry.of(MenuSection.ADMINISTRATION, 40, "notification.queue.menu", "/mail-queue")
+                .onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);
     }
 
     @Bean

@@ -16,7 +16,8 @@ class ContinuityRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("backing", "operation_backing")
                 .readableBy(READERS)
-                .searchable(Searchable.of("backing", "operation_backing it", "it.name", "/initiatives/{it.initiative}/continuity")
+                .searchable(Searchable.of(
+                                "backing", "operation_backing it", "it.name", "/initiatives/{it.initiative}/continuity")
                         .dated("it.ends"))
                 .events("operation.backing-added", "operation.backing-prepared", "operation.closed-in-order")
                 .processes(READERS, "coming-end")

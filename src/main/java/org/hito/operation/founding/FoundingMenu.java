@@ -11,6 +11,7 @@ class FoundingMenu {
 
     @Bean
     SectionPage foundingSectionPage(Foundings foundings) {
-        return SectionPage.of(InitiativeSection.GOVERNANCE, 60, "menu.initiative.founding", "/founding").when(reader -> !foundings.of(reader.initiative().id()).isEmpty());
+        return SectionPage.of(InitiativeSection.GOVERNANCE, 60, "menu.initiative.founding", "/founding")
+                .when(reader -> !foundings.of(reader.initiative().id()).isEmpty());
     }
 }

@@ -147,7 +147,10 @@ public class ReadFoundings implements BesideOverview {
         if (missing.isEmpty()) {
             return List.of();
         }
-        return List.of(new Line(text("founding.title"), text("founding.some-missing", missing.size()), "/initiatives/" + initiative.id() + "/founding"));
+        return List.of(new Line(
+                text("founding.title"),
+                text("founding.some-missing", missing.size()),
+                "/initiatives/" + initiative.id() + "/founding"));
     }
 
     private String text(String key, Object... args) {

@@ -31,7 +31,11 @@ class CommunicationRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("communication", "operation_communication")
                 .readableBy(READERS)
-                .searchable(Searchable.of("communication", "operation_communication it", "it.told", "/initiatives/{it.initiative}/communications")
+                .searchable(Searchable.of(
+                                "communication",
+                                "operation_communication it",
+                                "it.told",
+                                "/initiatives/{it.initiative}/communications")
                         .dated("it.on_day"))
                 .events("operation.communicated")
                 .listedOn("/initiatives/{id}/communications")

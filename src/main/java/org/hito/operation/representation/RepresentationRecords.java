@@ -22,8 +22,12 @@ class RepresentationRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("representation", "operation_representation")
                 .readableBy(READERS)
-                .searchable(Searchable.of("representation", "(SELECT * FROM operation_representation r WHERE version ="
-                        + " (SELECT max(version) FROM operation_representation WHERE id = r.id)) it", "it.topic", "/representations/{it.id}")
+                .searchable(Searchable.of(
+                                "representation",
+                                "(SELECT * FROM operation_representation r WHERE version ="
+                                        + " (SELECT max(version) FROM operation_representation WHERE id = r.id)) it",
+                                "it.topic",
+                                "/representations/{it.id}")
                         .matching("it.topic || ' ' || it.forum")
                         .noting("it.forum"))
                 .events("operation.representation-changed", "operation.representation-recorded")

@@ -31,6 +31,8 @@ class ActionComments implements Commentable {
                           '/initiatives/' || y.initiative || '/years/' || y.year || '#action-' || a.id AS path
                         FROM operation_action a JOIN operation_year y ON y.id = a.year WHERE a.id = ?
                         """)
-                .params(kind(), id).query(Rows.of(CommentSubject.class)).optional();
+                .params(kind(), id)
+                .query(Rows.of(CommentSubject.class))
+                .optional();
     }
 }

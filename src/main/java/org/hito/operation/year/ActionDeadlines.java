@@ -27,7 +27,8 @@ class ActionDeadlines implements DeadlineSource {
                   '/initiatives/' || d.initiative || '/years/' || d.year || CASE WHEN %s THEN '/actions/' ELSE '#action-' END || a.id AS path
                 FROM operation_action a JOIN operation_year d ON d.id = a.year
                 WHERE a.status <> 'DONE' AND d.status = 'APPROVED'
-                """.formatted(owners());
+                """
+                .formatted(owners());
     }
 
     @Override

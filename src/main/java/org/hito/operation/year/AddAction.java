@@ -55,13 +55,17 @@ public class AddAction implements FormCommand<Initiative, YearAction> {
 
     @Override
     public FormPrefill prefill(Initiative initiative) {
-        return FormPrefill.of(JsonNodeFactory.instance.objectNode().put("start", calendar.today().toString()));
+        return FormPrefill.of(JsonNodeFactory.instance
+                .objectNode()
+                .put("start", calendar.today().toString()));
     }
 
     @Override
     public YearAction execute(Initiative initiative, FormInput input) {
-        YearAction action = input.validate(AddActionForm.class, AddAction::endsBeforeStart).action();
-        Year year = years.change(running(initiative).orElseThrow(AddAction::noRunningYear).id(), Year::underWay);
+        YearAction action =
+                input.validate(AddActionForm.class, AddAction::endsBeforeStart).action();
+        Year year = years.change(
+                running(initiative).orElseThrow(AddAction::noRunningYear).id(), Year::underWay);
         int position = actions.of(year.id()).size();
         // The quarterly report has one row for each action.
         if (position >= RowRule.MAX_ROWS) {
@@ -78,11 +82,15 @@ public class AddAction implements FormCommand<Initiative, YearAction> {
     }
 
     private Optional<Year> running(Initiative initiative) {
-        return years.of(initiative.id()).stream().filter(it -> it.status() == YearStatus.APPROVED).findFirst();
+        return years.of(initiative.id()).stream()
+                .filter(it -> it.status() == YearStatus.APPROVED)
+                .findFirst();
     }
 
     private static List<FieldError> endsBeforeStart(Answers answers) {
-        return answers.day("start").map(start -> answers.notBefore("end", start)).orElse(List.of());
+        return answers.day("start")
+                .map(start -> answers.notBefore("end", start))
+                .orElse(List.of());
     }
 
     private static StateMoved noRunningYear() {

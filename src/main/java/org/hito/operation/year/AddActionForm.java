@@ -7,9 +7,19 @@ import org.hito.operation.plan.YearAction;
 import org.jspecify.annotations.Nullable;
 
 /** An action that is added to the running year. */
-public record AddActionForm(String name, StrategicAxis axis, String deliverable, String owner, LocalDate start, LocalDate end, @Nullable BigDecimal money, @Nullable String indicator, @Nullable BigDecimal baseline) {
+public record AddActionForm(
+        String name,
+        StrategicAxis axis,
+        String deliverable,
+        String owner,
+        LocalDate start,
+        LocalDate end,
+        @Nullable BigDecimal money,
+        @Nullable String indicator,
+        @Nullable BigDecimal baseline) {
 
     YearAction action() {
-        return YearAction.planned(axis, name, deliverable, owner, start, end, false, money, indicator).startingFrom(baseline);
+        return YearAction.planned(axis, name, deliverable, owner, start, end, false, money, indicator)
+                .startingFrom(baseline);
     }
 }

@@ -56,7 +56,11 @@ class AnnualReportDeadlines implements DeadlineSource {
         int[] years = IntStream.rangeClosed(now - YEARS_BACK, now + 1).toArray();
         return statement
                 .param("reportYears", years)
-                .param("reportDays", IntStream.of(years).mapToObj(it -> days.reportDay(it).toString()).toArray(String[]::new));
+                .param(
+                        "reportDays",
+                        IntStream.of(years)
+                                .mapToObj(it -> days.reportDay(it).toString())
+                                .toArray(String[]::new));
     }
 
     @Override

@@ -25,12 +25,16 @@ class ReadableYearDeadlines {
     }
 
     List<Deadline> of(List<Deadline> found) {
-        if (found.stream().allMatch(Deadline::mine) || access.bodiesOf(actor.person()).isEmpty()) {
+        if (found.stream().allMatch(Deadline::mine)
+                || access.bodiesOf(actor.person()).isEmpty()) {
             return found;
         }
-        Map<UUID, ClosedPapers> closed = rounds.papersClosed(found.stream().map(Deadline::initiative).distinct().toList());
+        Map<UUID, ClosedPapers> closed = rounds.papersClosed(
+                found.stream().map(Deadline::initiative).distinct().toList());
         return found.stream()
-                .filter(it -> it.mine() || !closed.getOrDefault(it.initiative(), ClosedPapers.NONE).all())
+                .filter(it -> it.mine()
+                        || !closed.getOrDefault(it.initiative(), ClosedPapers.NONE)
+                                .all())
                 .toList();
     }
 }

@@ -42,7 +42,8 @@ public class RunningYears {
         if (years.isEmpty()) {
             return Map.of();
         }
-        Map<UUID, List<YearAction>> plans = actions.of(years.stream().map(Year::id).toList());
+        Map<UUID, List<YearAction>> plans =
+                actions.of(years.stream().map(Year::id).toList());
         return years.stream()
                 .collect(toMap(Year::initiative, it -> new RunningYear(it, plans.getOrDefault(it.id(), List.of()))));
     }

@@ -41,11 +41,19 @@ class YearRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("operation-year", "operation_year")
-                .searchable(Searchable.of("action", "operation_action it JOIN operation_year y ON y.id = it.year", "it.name", "/initiatives/{y.initiative}/years/{y.year}#actions-title")
+                .searchable(Searchable.of(
+                                "action",
+                                "operation_action it JOIN operation_year y ON y.id = it.year",
+                                "it.name",
+                                "/initiatives/{y.initiative}/years/{y.year}#actions-title")
                         .inInitiative("y.initiative")
                         .noting("it.owner")
                         .dated("it.ends_on")
-                        .visibleIf(scope -> "%s AND (%s OR NOT %s)".formatted(scope.sees("y.initiative"), scope.worksIn("y.initiative"), ReaderScope.recusedFromLatest("y.initiative"))))
+                        .visibleIf(scope -> "%s AND (%s OR NOT %s)"
+                                .formatted(
+                                        scope.sees("y.initiative"),
+                                        scope.worksIn("y.initiative"),
+                                        ReaderScope.recusedFromLatest("y.initiative"))))
                 .parts("operation_action")
                 .readableBy(READERS)
                 .events(

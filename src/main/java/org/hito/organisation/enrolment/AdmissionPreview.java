@@ -38,8 +38,8 @@ public class AdmissionPreview {
         }
         List<Organisation> organisations = register.after(initiative, rows);
         Map<UUID, Enrolment> known = enrolments.last(initiative);
-        Map<UUID, AdmissionTable.Elsewhere> elsewhere =
-                table.elsewhere(initiative, organisations.stream().map(Organisation::id).toList());
+        Map<UUID, AdmissionTable.Elsewhere> elsewhere = table.elsewhere(
+                initiative, organisations.stream().map(Organisation::id).toList());
         Decisions.Table rules = decisions.latest(Eligibility.DECISION);
         Map<ActorFacts, Outcome> outcomes = new HashMap<>();
         for (int i = 0; i < rows.size(); i++) {

@@ -52,13 +52,21 @@ class ContributionRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(
                 RecordType.of("contribution", "contribution")
-                        .searchable(Searchable.of("expense", "contribution_movement it JOIN contribution c ON c.id = it.contribution"
-                                + " AND c.project IS NULL AND it.payee IS NOT NULL AND NOT it.undone", "it.concept", "/contributions/{c.id}")
+                        .searchable(Searchable.of(
+                                        "expense",
+                                        "contribution_movement it JOIN contribution c ON c.id = it.contribution"
+                                                + " AND c.project IS NULL AND it.payee IS NOT NULL AND NOT it.undone",
+                                        "it.concept",
+                                        "/contributions/{c.id}")
                                 .matching("it.concept || ' ' || it.payee")
                                 .inInitiative("c.initiative")
                                 .noting("it.payee")
                                 .dated("it.day"))
-                        .searchable(Searchable.of("contribution", "contribution it JOIN organisation o ON o.id = it.organisation AND it.project IS NULL", "it.purpose", "/contributions/{it.id}")
+                        .searchable(Searchable.of(
+                                        "contribution",
+                                        "contribution it JOIN organisation o ON o.id = it.organisation AND it.project IS NULL",
+                                        "it.purpose",
+                                        "/contributions/{it.id}")
                                 .matching("it.purpose", Searchable.ORGANISATION)
                                 .noting("o.name"))
                         .parts("contribution_movement", "resource_plan")

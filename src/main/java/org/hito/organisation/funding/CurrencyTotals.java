@@ -10,4 +10,5 @@ import org.jspecify.annotations.Nullable;
  * @param coverage null if there is no resource plan in this currency
  * @param overdue the outstanding part of the operating pledges whose due date has passed
  */
-public record CurrencyTotals(String currency, @Nullable Coverage coverage, Sum operating, BigDecimal overdue, Sum projects) {}
+public record CurrencyTotals(
+        String currency, @Nullable Coverage coverage, Sum operating, BigDecimal overdue, Sum projects) {}

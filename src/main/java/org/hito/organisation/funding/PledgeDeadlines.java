@@ -27,12 +27,14 @@ class PledgeDeadlines implements DeadlineSource {
                    WHERE c.id = p.contribution) AS title
                 FROM contribution_due p
                 WHERE (SELECT %s FROM contribution c WHERE c.id = p.contribution) IS NOT TRUE
-                """.formatted(projects.endedCondition("c.project"));
+                """
+                .formatted(projects.endedCondition("c.project"));
     }
 
     @Override
     public String readers() {
-        return READERS + " AND (" + TEAM_AND_AUDITORS + " OR (SELECT c.project IS NULL FROM contribution c WHERE c.id = d.id))";
+        return READERS + " AND (" + TEAM_AND_AUDITORS
+                + " OR (SELECT c.project IS NULL FROM contribution c WHERE c.id = d.id))";
     }
 
     @Override

@@ -74,7 +74,11 @@ class OrganisationBatchTable {
                            HAVING count(DISTINCT coalesce(merged_into, id)) = 1))
                         """)
                 .param("keys", names.toArray(String[]::new))
-                .param("bare", names.stream().map(it -> PlainName.withoutLegalForm(it).replace(" ", "")).toArray(String[]::new))
+                .param(
+                        "bare",
+                        names.stream()
+                                .map(it -> PlainName.withoutLegalForm(it).replace(" ", ""))
+                                .toArray(String[]::new))
                 .query(row -> {
                     found.put(row.getString("asked"), OrganisationTable.row(row, 0));
                 });

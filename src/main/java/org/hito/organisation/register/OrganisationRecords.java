@@ -46,7 +46,11 @@ class OrganisationRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(
                 RecordType.of("organisation", "organisation")
-                        .searchable(Searchable.of("organisation", "(SELECT * FROM organisation WHERE merged_into IS NULL) it", "it.name", "/actors/{it.id}")
+                        .searchable(Searchable.of(
+                                        "organisation",
+                                        "(SELECT * FROM organisation WHERE merged_into IS NULL) it",
+                                        "it.name",
+                                        "/actors/{it.id}")
                                 .matching("it.name || ' ' || coalesce(it.tax_id, '')")
                                 .withoutInitiative()
                                 .noting("'NIT ' || it.tax_id")

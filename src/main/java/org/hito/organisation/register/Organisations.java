@@ -257,9 +257,7 @@ public class Organisations implements SubjectLoader<Organisation> {
         Organisation before =
                 table.byName(ClusterActor.normalised(facts.name())).orElse(null);
         if (before == null) {
-            UUID added = add(Organisation.named(facts.name())
-                            .learning(facts))
-                    .id();
+            UUID added = add(Organisation.named(facts.name()).learning(facts)).id();
             formerNames.namedBy(added, initiative);
             return added;
         }

@@ -27,8 +27,10 @@ public class RegisterPreview {
     /** One organisation for each row, in order. Those that are not registered get a temporary id. */
     public List<Organisation> after(UUID initiative, List<ActorFacts> rows) {
         Map<String, Organisation> byName = new HashMap<>(byFormerName(initiative));
-        byName.putAll(table.matching(rows.stream().map(it -> PlainName.of(it.name())).toList()));
-        Map<String, Organisation> byTaxId = table.numbered(rows.stream().flatMap(it -> taxId(it).stream()).toList());
+        byName.putAll(
+                table.matching(rows.stream().map(it -> PlainName.of(it.name())).toList()));
+        Map<String, Organisation> byTaxId =
+                table.numbered(rows.stream().flatMap(it -> taxId(it).stream()).toList());
         return rows.stream()
                 .map(row -> taxId(row)
                         .map(byTaxId::get)
@@ -43,13 +45,16 @@ public class RegisterPreview {
             return Map.of();
         }
         Map<UUID, UUID> ids = actors.organisations(initiative);
-        Map<UUID, Organisation> byId = table.standing(ids.values()).stream().collect(Collectors.toMap(Organisation::id, it -> it));
+        Map<UUID, Organisation> byId =
+                table.standing(ids.values()).stream().collect(Collectors.toMap(Organisation::id, it -> it));
         Map<String, Organisation> found = new HashMap<>();
-        former.forEach((name, actor) -> Optional.ofNullable(ids.get(actor)).map(byId::get).ifPresent(it -> found.put(name, it)));
+        former.forEach((name, actor) ->
+                Optional.ofNullable(ids.get(actor)).map(byId::get).ifPresent(it -> found.put(name, it)));
         return found;
     }
 
     private static Optional<String> taxId(ActorFacts row) {
-        return TaxId.read(row.name()).filter(TaxId.Typed::right).map(it -> it.taxId().digits());
+        return TaxId.read(row.name()).filter(TaxId.Typed::right).map(it -> it.taxId()
+                .digits());
     }
 }

@@ -44,7 +44,9 @@ public class OrganisationRowsReader {
     public GridRows.Imported read(FormField list, JsonNode existing, String fileName, byte[] content) {
         List<FormField> fields = FormField.flatten(list.children());
         // Every line scores at least 1, so that no line is skipped as a title unless a header follows it.
-        Sheet sheet = reader.read(fileName, content, cells -> 1 + header(fields, cells).size()).withoutSums(words::sum);
+        Sheet sheet = reader.read(
+                        fileName, content, cells -> 1 + header(fields, cells).size())
+                .withoutSums(words::sum);
         Map<Integer, FormField> columns = new TreeMap<>(header(fields, sheet.header()));
         List<Sheet.Line> lines = new ArrayList<>(sheet.lines());
         List<String> warnings = new ArrayList<>();
@@ -54,8 +56,10 @@ public class OrganisationRowsReader {
         } else {
             sheet.mustHaveLines();
             IntStream.range(0, sheet.header().size())
-                    .filter(it -> !columns.containsKey(it) && !sheet.header().get(it).isBlank())
-                    .forEach(it -> warnings.add(text("grid.unused-column", sheet.header().get(it))));
+                    .filter(it ->
+                            !columns.containsKey(it) && !sheet.header().get(it).isBlank())
+                    .forEach(it -> warnings.add(
+                            text("grid.unused-column", sheet.header().get(it))));
         }
         Set<String> names = new HashSet<>();
         existing.forEach(it -> names.add(PlainName.of(it.path(NAME).asString(""))));
@@ -125,7 +129,8 @@ public class OrganisationRowsReader {
                 .filter(it -> (" " + PlainName.of(it.label()) + " ").contains(" " + typed + " "))
                 .toList();
         return field.options().stream()
-                .filter(it -> codes.contains(it.value()) || PlainName.of(it.label()).equals(typed))
+                .filter(it ->
+                        codes.contains(it.value()) || PlainName.of(it.label()).equals(typed))
                 .findFirst()
                 .or(() -> partial.size() == 1 ? Optional.of(partial.get(0)) : Optional.empty())
                 .map(FormOption::value);

@@ -63,7 +63,8 @@ public final class ListExport<T> {
     /** A column with a property of a part that may be absent. */
     public <P> ListExport<T> column(
             String heading, Function<T, @Nullable P> part, Function<P, ? extends @Nullable Object> value) {
-        return column(heading, row -> Optional.ofNullable(part.apply(row)).map(value).orElse(null));
+        return column(
+                heading, row -> Optional.ofNullable(part.apply(row)).map(value).orElse(null));
     }
 
     /** A cell with the first of these message keys that exists. */

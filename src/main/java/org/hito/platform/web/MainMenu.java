@@ -71,7 +71,11 @@ public final class MainMenu {
     }
 
     private static int matchLength(MenuEntry entry, String path) {
-        return paths(entry).filter(prefix -> (path + "/").startsWith(prefix + "/")).mapToInt(String::length).max().orElse(0);
+        return paths(entry)
+                .filter(prefix -> (path + "/").startsWith(prefix + "/"))
+                .mapToInt(String::length)
+                .max()
+                .orElse(0);
     }
 
     private static Stream<String> paths(MenuEntry entry) {

@@ -89,6 +89,7 @@ public class AskDecider {
     private boolean alreadyAdvised(Project project) {
         List<GateDecision> decided = decisions.of(project.id());
         GateDecision last = decided.get(decided.size() - 1);
-        return (last.outcome() == GateOutcome.HOLD || last.outcome() == GateOutcome.KILL) && sheets.ofGate(project.id(), last.gate());
+        return (last.outcome() == GateOutcome.HOLD || last.outcome() == GateOutcome.KILL)
+                && sheets.ofGate(project.id(), last.gate());
     }
 }

@@ -35,7 +35,8 @@ import org.hito.workflow.engine.Processes;
         page = "/projects/{id}/reopen",
         may = "reopen",
         notice = "project.reopened")
-public class ReopenProject implements InputCommand<Project, SentGrounds, None>, SubjectLoader<Project>, ApiView<Project, ProjectView> {
+public class ReopenProject
+        implements InputCommand<Project, SentGrounds, None>, SubjectLoader<Project>, ApiView<Project, ProjectView> {
 
     private final Projects projects;
     private final ProjectAccess access;
@@ -48,7 +49,17 @@ public class ReopenProject implements InputCommand<Project, SentGrounds, None>, 
     private final ReadProject read;
     private final Trail trail;
 
-    ReopenProject(Projects projects, ProjectAccess access, ReopeningRule rule, GateDecisions decisions, ProjectSheets sheets, ReinstateConditions conditions, InitiativeLocks locks, Processes processes, ReadProject read, Trail trail) {
+    ReopenProject(
+            Projects projects,
+            ProjectAccess access,
+            ReopeningRule rule,
+            GateDecisions decisions,
+            ProjectSheets sheets,
+            ReinstateConditions conditions,
+            InitiativeLocks locks,
+            Processes processes,
+            ReadProject read,
+            Trail trail) {
         this.projects = projects;
         this.access = access;
         this.rule = rule;
@@ -95,8 +106,14 @@ public class ReopenProject implements InputCommand<Project, SentGrounds, None>, 
             it.reopen();
             return it;
         });
-        trail.record(ProjectTrail.moved(project, "project.reopened").with("gate", project.gate().name()).with("grounds", grounds));
-        processes.startAt(ProjectModels.stageOf(project.gate()), ProjectModels.GATING, id.toString(), Map.of("initiativeId", project.initiative().toString()));
+        trail.record(ProjectTrail.moved(project, "project.reopened")
+                .with("gate", project.gate().name())
+                .with("grounds", grounds));
+        processes.startAt(
+                ProjectModels.stageOf(project.gate()),
+                ProjectModels.GATING,
+                id.toString(),
+                Map.of("initiativeId", project.initiative().toString()));
         return None.NONE;
     }
 

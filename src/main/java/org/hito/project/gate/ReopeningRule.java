@@ -26,7 +26,12 @@ class ReopeningRule {
     private final Bodies bodies;
     private final CurrentActor currentActor;
 
-    ReopeningRule(GateDecisions decisions, GateDeciders deciders, Initiatives initiatives, Bodies bodies, CurrentActor currentActor) {
+    ReopeningRule(
+            GateDecisions decisions,
+            GateDeciders deciders,
+            Initiatives initiatives,
+            Bodies bodies,
+            CurrentActor currentActor) {
         this.decisions = decisions;
         this.deciders = deciders;
         this.initiatives = initiatives;
@@ -35,7 +40,8 @@ class ReopeningRule {
     }
 
     Permission permission(Project project) {
-        Optional<GateDecision> cancellation = project.status() == ProjectStatus.KILLED ? decisions.cancellation(project.id()) : Optional.empty();
+        Optional<GateDecision> cancellation =
+                project.status() == ProjectStatus.KILLED ? decisions.cancellation(project.id()) : Optional.empty();
         if (cancellation.isEmpty()) {
             return Permission.granted().unless(true, () -> new StateMoved("problem.project-not-cancelled"));
         }
@@ -44,6 +50,8 @@ class ReopeningRule {
         boolean decides = cancellation.get().item() == null
                 ? deciders.of(project).people().contains(person)
                 : initiative.body() != null && bodies.chairedBy(person).contains(initiative.body());
-        return Permission.granted().unless(!decides, () -> new NotAllowed("problem.only-decider-reopens")).and(initiative.status().work());
+        return Permission.granted()
+                .unless(!decides, () -> new NotAllowed("problem.only-decider-reopens"))
+                .and(initiative.status().work());
     }
 }

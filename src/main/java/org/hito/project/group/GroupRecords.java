@@ -23,9 +23,11 @@ class GroupRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("group", "project_group")
                 .readableBy(READERS)
-                .searchable(Searchable.of("group", "project_group it", "it.theme", "/groups/{it.id}")
-                        .visibleIf(scope -> scope.worksIn("it.initiative")
-                        + " OR it.id IN (SELECT working_group FROM project_group_member WHERE person = :person)"))
+                .searchable(
+                        Searchable.of("group", "project_group it", "it.theme", "/groups/{it.id}")
+                                .visibleIf(
+                                        scope -> scope.worksIn("it.initiative")
+                                                + " OR it.id IN (SELECT working_group FROM project_group_member WHERE person = :person)"))
                 .events("project.group-changed", "project.group-closed", "project.group-formed")
                 .ownedBy("initiative")
                 .page("/groups/{id}")

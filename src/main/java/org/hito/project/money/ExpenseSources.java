@@ -40,7 +40,9 @@ class ExpenseSources {
 
     /** Operating funds first, then each active project with the contributions that are reserved for it. */
     List<Source> of(UUID initiative) {
-        List<Contribution> unspent = contributions.of(initiative).stream().filter(it -> it.left().signum() > 0).toList();
+        List<Contribution> unspent = contributions.of(initiative).stream()
+                .filter(it -> it.left().signum() > 0)
+                .toList();
         List<Source> sources = new ArrayList<>();
         unspent.stream().filter(it -> it.project() == null).forEach(it -> sources.add(source(it, it.purpose())));
         ProjectFilter active = new ProjectFilter(initiative, null, ProjectStatus.ACTIVE, null);
@@ -48,7 +50,9 @@ class ExpenseSources {
             if (project.budget().left().signum() > 0) {
                 sources.add(source(project));
             }
-            unspent.stream().filter(it -> project.id().equals(it.project())).forEach(it -> sources.add(source(it, project.name())));
+            unspent.stream()
+                    .filter(it -> project.id().equals(it.project()))
+                    .forEach(it -> sources.add(source(it, project.name())));
         });
         return sources;
     }
@@ -56,12 +60,18 @@ class ExpenseSources {
     private Source source(Contribution contribution, String purpose) {
         String key = contribution.cash() ? "quick.expense.contribution" : "quick.expense.in-kind";
         String balance = amounts.of(contribution.left(), contribution.currency());
-        return new Source(CONTRIBUTION + contribution.id(), text(key, contribution.contributor(), balance, purpose), contribution.currency());
+        return new Source(
+                CONTRIBUTION + contribution.id(),
+                text(key, contribution.contributor(), balance, purpose),
+                contribution.currency());
     }
 
     private Source source(ProjectSummary project) {
         String balance = amounts.of(project.budget().left(), ProjectFunding.CURRENCY);
-        return new Source(PROJECT + project.id(), text("quick.expense.project", project.name(), balance), ProjectFunding.CURRENCY);
+        return new Source(
+                PROJECT + project.id(),
+                text("quick.expense.project", project.name(), balance),
+                ProjectFunding.CURRENCY);
     }
 
     private String text(String key, Object... arguments) {

@@ -125,7 +125,11 @@ class ProjectRecords implements RecordDeclaration {
                         .processes(READERS, "project-gate")
                         .retainedAs(DECISIONS),
                 RecordType.of("spending", "project_spending")
-                        .searchable(Searchable.of("expense", "project_spending it JOIN project p ON p.id = it.project", "it.concept", "/projects/{p.id}")
+                        .searchable(Searchable.of(
+                                        "expense",
+                                        "project_spending it JOIN project p ON p.id = it.project",
+                                        "it.concept",
+                                        "/projects/{p.id}")
                                 .matching("it.concept || ' ' || it.payee")
                                 .inInitiative("p.initiative")
                                 .noting("it.payee")
@@ -151,10 +155,15 @@ class ProjectRecords implements RecordDeclaration {
                                 .matching("it.name || ' ' || it.reference")
                                 .noting("it.reference")
                                 .visibleIf(scope -> access.searchCondition(scope, "it.id")))
-                        .searchable(Searchable.of("contribution", "contribution it JOIN organisation o ON o.id = it.organisation AND it.project IS NOT NULL", "it.purpose", "/contributions/{it.id}")
+                        .searchable(Searchable.of(
+                                        "contribution",
+                                        "contribution it JOIN organisation o ON o.id = it.organisation AND it.project IS NOT NULL",
+                                        "it.purpose",
+                                        "/contributions/{it.id}")
                                 .matching("it.purpose", Searchable.ORGANISATION)
                                 .noting("o.name")
-                                .visibleIf(scope -> scope.sees("it.initiative") + " AND " + access.searchCondition(scope, "it.project")))
+                                .visibleIf(scope -> scope.sees("it.initiative") + " AND "
+                                        + access.searchCondition(scope, "it.project")))
                         .events(
                                 "project.before-council",
                                 "project.ended-with-initiative",

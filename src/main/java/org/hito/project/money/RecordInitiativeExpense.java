@@ -45,7 +45,8 @@ import tools.jackson.databind.node.ObjectNode;
 public class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativeExpense.RecordedExpense> {
 
     /** An expense with the contribution and the project that it was charged to. At least one of them is set. */
-    public record RecordedExpense(BigDecimal amount, String currency, @Nullable UUID contribution, @Nullable UUID project) {}
+    public record RecordedExpense(
+            BigDecimal amount, String currency, @Nullable UUID contribution, @Nullable UUID project) {}
 
     private static final String SOURCE = "source";
 
@@ -55,7 +56,12 @@ public class RecordInitiativeExpense implements FormCommand<Initiative, RecordIn
     private final CommunityCalendar calendar;
     private final MessageSource messages;
 
-    RecordInitiativeExpense(TeamAccess team, ExpenseSources sources, FormCommands commands, CommunityCalendar calendar, MessageSource messages) {
+    RecordInitiativeExpense(
+            TeamAccess team,
+            ExpenseSources sources,
+            FormCommands commands,
+            CommunityCalendar calendar,
+            MessageSource messages) {
         this.team = team;
         this.sources = sources;
         this.commands = commands;
@@ -70,7 +76,9 @@ public class RecordInitiativeExpense implements FormCommand<Initiative, RecordIn
 
     @Override
     public FormPrefill prefill(Initiative initiative) {
-        return FormPrefill.of(JsonNodeFactory.instance.objectNode().put("day", calendar.today().toString()));
+        return FormPrefill.of(JsonNodeFactory.instance
+                .objectNode()
+                .put("day", calendar.today().toString()));
     }
 
     @Override
@@ -82,9 +90,12 @@ public class RecordInitiativeExpense implements FormCommand<Initiative, RecordIn
             currencies.put(source.key(), source.currency());
         }
         FormSchema schema = form.schema().withChoice(SOURCE, options).withUnits("amount", SOURCE, currencies);
-        return form.offering(options.isEmpty()
-                ? schema.helping(SOURCE, messages.getMessage("quick.expense.none", null, LocaleContextHolder.getLocale()))
-                : schema);
+        return form.offering(
+                options.isEmpty()
+                        ? schema.helping(
+                                SOURCE,
+                                messages.getMessage("quick.expense.none", null, LocaleContextHolder.getLocale()))
+                        : schema);
     }
 
     @Override
@@ -110,6 +121,8 @@ public class RecordInitiativeExpense implements FormCommand<Initiative, RecordIn
 
     @Override
     public String location(RecordedExpense expense) {
-        return expense.contribution() == null ? "/api/projects/" + expense.project() + "/spendings" : "/api/contributions/" + expense.contribution();
+        return expense.contribution() == null
+                ? "/api/projects/" + expense.project() + "/spendings"
+                : "/api/contributions/" + expense.contribution();
     }
 }

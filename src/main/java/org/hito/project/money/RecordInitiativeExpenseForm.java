@@ -6,4 +6,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** @param purpose null unless the source is a project */
-public record RecordInitiativeExpenseForm(String source, BigDecimal amount, LocalDate day, String concept, String payee, RecordSpendingForm.@Nullable Destination purpose, @Nullable List<String> evidence) {}
+public record RecordInitiativeExpenseForm(
+        String source,
+        BigDecimal amount,
+        LocalDate day,
+        String concept,
+        String payee,
+        RecordSpendingForm.@Nullable Destination purpose,
+        @Nullable List<String> evidence) {}

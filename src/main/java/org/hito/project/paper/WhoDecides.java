@@ -27,7 +27,12 @@ class WhoDecides {
     private final Commands commands;
 
     WhoDecides(
-            GateDeciders deciders, MakersOfProject makers, InboxTasks tasks, People people, CurrentActor currentActor, Commands commands) {
+            GateDeciders deciders,
+            MakersOfProject makers,
+            InboxTasks tasks,
+            People people,
+            CurrentActor currentActor,
+            Commands commands) {
         this.deciders = deciders;
         this.makers = makers;
         this.tasks = tasks;

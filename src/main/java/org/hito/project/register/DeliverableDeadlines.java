@@ -11,7 +11,8 @@ import org.springframework.stereotype.Component;
 @Component
 class DeliverableDeadlines implements DeadlineSource {
 
-    private static final String OR_IN_GROUP = " OR :inWorkingGroups AND d.working_group = ANY (CAST((SELECT :workingGroups) AS uuid[]))";
+    private static final String OR_IN_GROUP =
+            " OR :inWorkingGroups AND d.working_group = ANY (CAST((SELECT :workingGroups) AS uuid[]))";
 
     private final WorkingGroups groups;
     private final CurrentActor actor;

@@ -25,7 +25,10 @@ class ProjectComments implements Commentable {
 
     @Override
     public Optional<CommentSubject> find(UUID id) {
-        return jdbc.sql("SELECT ? AS kind, id, initiative, name AS title, '/projects/' || id AS path FROM project WHERE id = ?")
-                .params(kind(), id).query(Rows.of(CommentSubject.class)).optional();
+        return jdbc.sql(
+                        "SELECT ? AS kind, id, initiative, name AS title, '/projects/' || id AS path FROM project WHERE id = ?")
+                .params(kind(), id)
+                .query(Rows.of(CommentSubject.class))
+                .optional();
     }
 }

@@ -26,12 +26,15 @@ public class MeasurementSchedule {
 
     /** Call this after a change to the indicator's series or measurements. */
     public void refresh(UUID indicator) {
-        jdbc.sql(REFRESH.formatted("id = ?")).params(calendar.zone().getId(), indicator).update();
+        jdbc.sql(REFRESH.formatted("id = ?"))
+                .params(calendar.zone().getId(), indicator)
+                .update();
     }
 
     /** Corrects dates that were computed in another time zone. */
     public void refreshAll() {
-        String stale = "results_measurement_due(id, ?) IS DISTINCT FROM (SELECT due FROM results_next_measurement WHERE indicator = id)";
+        String stale =
+                "results_measurement_due(id, ?) IS DISTINCT FROM (SELECT due FROM results_next_measurement WHERE indicator = id)";
         String zone = calendar.zone().getId();
         jdbc.sql(REFRESH.formatted(stale)).params(zone, zone).update();
     }

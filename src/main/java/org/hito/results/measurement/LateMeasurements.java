@@ -36,7 +36,8 @@ public class LateMeasurements {
             Measurements measurements,
             Processes processes,
             CommunityCalendar calendar,
-            LateTable table, MeasurementSchedule schedule) {
+            LateTable table,
+            MeasurementSchedule schedule) {
         this.indicators = indicators;
         this.measurements = measurements;
         this.processes = processes;

@@ -45,7 +45,12 @@ public class RecordInitiativeMeasurement implements FormCommand<Initiative, Meas
     private final CommunityCalendar calendar;
     private final MessageSource messages;
 
-    RecordInitiativeMeasurement(TeamAccess team, Indicators indicators, FormCommands commands, CommunityCalendar calendar, MessageSource messages) {
+    RecordInitiativeMeasurement(
+            TeamAccess team,
+            Indicators indicators,
+            FormCommands commands,
+            CommunityCalendar calendar,
+            MessageSource messages) {
         this.team = team;
         this.indicators = indicators;
         this.commands = commands;
@@ -60,7 +65,9 @@ public class RecordInitiativeMeasurement implements FormCommand<Initiative, Meas
 
     @Override
     public FormPrefill prefill(Initiative initiative) {
-        return FormPrefill.of(JsonNodeFactory.instance.objectNode().put("day", calendar.today().toString()));
+        return FormPrefill.of(JsonNodeFactory.instance
+                .objectNode()
+                .put("day", calendar.today().toString()));
     }
 
     @Override
@@ -72,9 +79,12 @@ public class RecordInitiativeMeasurement implements FormCommand<Initiative, Meas
             units.put(indicator.id().toString(), indicator.unit());
         }
         FormSchema schema = form.schema().withChoice(INDICATOR, options).withUnits("value", INDICATOR, units);
-        return form.offering(options.isEmpty()
-                ? schema.helping(INDICATOR, messages.getMessage("quick.measurement.none", null, LocaleContextHolder.getLocale()))
-                : schema);
+        return form.offering(
+                options.isEmpty()
+                        ? schema.helping(
+                                INDICATOR,
+                                messages.getMessage("quick.measurement.none", null, LocaleContextHolder.getLocale()))
+                        : schema);
     }
 
     @Override

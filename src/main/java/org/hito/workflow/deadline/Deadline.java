@@ -13,8 +13,15 @@ import org.jspecify.annotations.Nullable;
  * @param mine whether it is pending work of the current user
  */
 public record Deadline(
-        String kind, UUID id, LocalDate day, String title, String path,
-        @Nullable UUID initiative, @Nullable String initiativeName, boolean mine, boolean overdue) {
+        String kind,
+        UUID id,
+        LocalDate day,
+        String title,
+        String path,
+        @Nullable UUID initiative,
+        @Nullable String initiativeName,
+        boolean mine,
+        boolean overdue) {
 
     /** The position after this deadline in a list. */
     public Cursor cursor() {

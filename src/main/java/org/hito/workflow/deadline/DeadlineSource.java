@@ -66,6 +66,7 @@ public interface DeadlineSource {
                  AND (:manyTeams OR cardinality(:teams) > 0 AND d.initiative = ANY (:teams)) AND EXISTS (
                   SELECT 1 FROM %1$s t WHERE t.initiative = d.initiative AND t.person = :person AND t.role IN (%2$s) OFFSET 0))
                 """
-                .formatted(Team.TODAY, Stream.of(roles).map(it -> "'" + it + "'").collect(Collectors.joining(", ")));
+                .formatted(
+                        Team.TODAY, Stream.of(roles).map(it -> "'" + it + "'").collect(Collectors.joining(", ")));
     }
 }

@@ -59,7 +59,9 @@ public class Deadlines {
 
     /** The current user's pending work, the earliest first. */
     public List<Deadline> pending(Filter filter, @Nullable String after, int limit) {
-        List<DeadlineSource> chosen = owned().filter(it -> filter.kind() == null || it.kind().equals(filter.kind())).toList();
+        List<DeadlineSource> chosen = owned().filter(
+                        it -> filter.kind() == null || it.kind().equals(filter.kind()))
+                .toList();
         if (chosen.isEmpty()) {
             return List.of();
         }
@@ -67,7 +69,14 @@ public class Deadlines {
         String conditions = (filter.initiative() == null ? "" : " AND d.initiative = :initiative")
                 + (filter.until() == null ? "" : " AND d.day <= :until")
                 + (cursor == null ? "" : " AND (d.day, d.id) > (:afterDay, :afterId)");
-        return statement(EARLIEST, chosen, it -> select(it, "true", "(" + it.owners() + ")" + conditions + (it.expires() ? " AND d.day >= :today" : "")), limit)
+        return statement(
+                        EARLIEST,
+                        chosen,
+                        it -> select(
+                                it,
+                                "true",
+                                "(" + it.owners() + ")" + conditions + (it.expires() ? " AND d.day >= :today" : "")),
+                        limit)
                 .param("initiative", filter.initiative())
                 .param("until", filter.until())
                 .param("afterDay", cursor == null ? null : cursor.day(0))
@@ -78,15 +87,18 @@ public class Deadlines {
 
     /** The first {@code limit} readable deadlines of each span of days. Both ends of a span are included. */
     public List<Deadline> within(List<LocalDate> firsts, List<LocalDate> lasts, int limit) {
-        return readable(statement(IN_SPANS, sources, it -> selectReadable(it, "d.day BETWEEN span.first AND span.last"), limit)
+        return readable(statement(
+                        IN_SPANS, sources, it -> selectReadable(it, "d.day BETWEEN span.first AND span.last"), limit)
                 .param("firsts", firsts.stream().map(LocalDate::toString).toArray(String[]::new))
                 .param("lasts", lasts.stream().map(LocalDate::toString).toArray(String[]::new)));
     }
 
     /** The oldest readable deadlines that were missed on or before a past day. */
     public List<Deadline> overdue(LocalDate until, int limit) {
-        List<DeadlineSource> chosen = sources.stream().filter(it -> !it.expires()).toList();
-        return readable(statement(EARLIEST, chosen, it -> selectReadable(it, "d.day <= :until"), limit).param("until", until));
+        List<DeadlineSource> chosen =
+                sources.stream().filter(it -> !it.expires()).toList();
+        return readable(statement(EARLIEST, chosen, it -> selectReadable(it, "d.day <= :until"), limit)
+                .param("until", until));
     }
 
     private Stream<DeadlineSource> owned() {
@@ -98,11 +110,14 @@ public class Deadlines {
     }
 
     private static String select(DeadlineSource source, String mine, String where) {
-        return OF_SOURCE.formatted(source.kind(), mine, source.expires() ? "false" : "d.day < :today", source.rows(), where);
+        return OF_SOURCE.formatted(
+                source.kind(), mine, source.expires() ? "false" : "d.day < :today", source.rows(), where);
     }
 
-    private StatementSpec statement(String outer, List<DeadlineSource> chosen, Function<DeadlineSource, String> select, int limit) {
-        StatementSpec statement = jdbc.sql(outer.formatted(chosen.stream().map(select).collect(Collectors.joining(" UNION ALL "))));
+    private StatementSpec statement(
+            String outer, List<DeadlineSource> chosen, Function<DeadlineSource, String> select, int limit) {
+        StatementSpec statement =
+                jdbc.sql(outer.formatted(chosen.stream().map(select).collect(Collectors.joining(" UNION ALL "))));
         for (DeadlineSource source : chosen) {
             statement = source.bind(statement);
         }
@@ -110,7 +125,10 @@ public class Deadlines {
     }
 
     private List<Deadline> readable(StatementSpec statement) {
-        Map<String, List<Deadline>> byKind = statement.query(ROW).list().stream().collect(Collectors.groupingBy(Deadline::kind));
-        return sources.stream().flatMap(it -> it.readable(byKind.getOrDefault(it.kind(), List.of())).stream()).toList();
+        Map<String, List<Deadline>> byKind =
+                statement.query(ROW).list().stream().collect(Collectors.groupingBy(Deadline::kind));
+        return sources.stream()
+                .flatMap(it -> it.readable(byKind.getOrDefault(it.kind(), List.of())).stream())
+                .toList();
     }
 }

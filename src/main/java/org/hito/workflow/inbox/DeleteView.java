@@ -7,8 +7,13 @@ import org.hito.platform.Permission;
 import org.springframework.http.HttpStatus;
 
 /** Deletes one of the user's views. The page keeps the filter, so that it can be saved again. */
-@CommandRoute(name = "delete-view", summary = "Delete one of your saved views", page = "/inbox/views/{id}/delete",
-        api = "DELETE /api/inbox/views/{id}", status = HttpStatus.NO_CONTENT, notice = "pending.view.deleted")
+@CommandRoute(
+        name = "delete-view",
+        summary = "Delete one of your saved views",
+        page = "/inbox/views/{id}/delete",
+        api = "DELETE /api/inbox/views/{id}",
+        status = HttpStatus.NO_CONTENT,
+        notice = "pending.view.deleted")
 public class DeleteView implements ButtonCommand<SavedView, None> {
 
     private final SavedViews views;

@@ -17,7 +17,10 @@ public record InboxFilter(String type, @Nullable UUID initiative, @Nullable DueW
 
     /** Each period includes what is overdue. */
     public enum DueWithin {
-        OVERDUE(-1), TODAY(0), WEEK(7), MONTH(30);
+        OVERDUE(-1),
+        TODAY(0),
+        WEEK(7),
+        MONTH(30);
 
         private final int days;
 
@@ -32,7 +35,11 @@ public record InboxFilter(String type, @Nullable UUID initiative, @Nullable DueW
 
     /** The query string of the page and the API, without the question mark. */
     public String query() {
-        return Stream.of("type=" + type, "initiative=" + Objects.toString(initiative, ""), "due=" + Objects.toString(due, ""), "scope=" + scope)
+        return Stream.of(
+                        "type=" + type,
+                        "initiative=" + Objects.toString(initiative, ""),
+                        "due=" + Objects.toString(due, ""),
+                        "scope=" + scope)
                 .filter(it -> !it.endsWith("="))
                 .collect(Collectors.joining("&"));
     }

@@ -10,4 +10,12 @@ import org.jspecify.annotations.Nullable;
  * @param about the initiative, and for a task also its subject and project
  * @param claimed whether it is a task that the current user has claimed
  */
-public record PendingItem(String type, String id, String title, String about, @Nullable LocalDate due, boolean overdue, boolean claimed, String url) {}
+public record PendingItem(
+        String type,
+        String id,
+        String title,
+        String about,
+        @Nullable LocalDate due,
+        boolean overdue,
+        boolean claimed,
+        String url) {}

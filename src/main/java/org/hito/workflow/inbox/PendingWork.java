@@ -44,7 +44,11 @@ public class PendingWork {
     }
 
     /** Validates the parameters of a request. */
-    public InboxFilter filter(@Nullable String type, @Nullable UUID initiative, InboxFilter.@Nullable DueWithin due, @Nullable String scope) {
+    public InboxFilter filter(
+            @Nullable String type,
+            @Nullable UUID initiative,
+            InboxFilter.@Nullable DueWithin due,
+            @Nullable String scope) {
         if (type != null && !type.isEmpty() && !types().contains(type)) {
             throw new BadInput("problem.bad-pending-type", String.join(", ", types()));
         }
@@ -56,8 +60,10 @@ public class PendingWork {
         Cursor cursor = Objects.requireNonNullElse(Cursor.parse(after, 2), Cursor.of("", ""));
         String afterTask = cursor.part(0);
         String afterDeadline = cursor.part(1);
-        List<Entry> merged = Stream.concat(tasks(filter, afterTask, limit + 1), deadlines(filter, afterDeadline, limit + 1))
-                .sorted(Comparator.comparing(it -> Objects.requireNonNullElse(it.item().due(), LocalDate.MAX)))
+        List<Entry> merged = Stream.concat(
+                        tasks(filter, afterTask, limit + 1), deadlines(filter, afterDeadline, limit + 1))
+                .sorted(Comparator.comparing(
+                        it -> Objects.requireNonNullElse(it.item().due(), LocalDate.MAX)))
                 .toList();
         List<Entry> shown = merged.subList(0, Math.min(limit, merged.size()));
         for (Entry entry : shown) {
@@ -67,7 +73,9 @@ public class PendingWork {
                 afterDeadline = entry.position().encoded();
             }
         }
-        return new PageOf<>(shown.stream().map(Entry::item).toList(), merged.size() > limit ? Cursor.of(afterTask, afterDeadline).encoded() : null);
+        return new PageOf<>(
+                shown.stream().map(Entry::item).toList(),
+                merged.size() > limit ? Cursor.of(afterTask, afterDeadline).encoded() : null);
     }
 
     private Stream<Entry> tasks(InboxFilter filter, String after, int limit) {
@@ -88,7 +96,8 @@ public class PendingWork {
         if (!filter.scope().isEmpty()) {
             return Stream.empty();
         }
-        var wanted = new Deadlines.Filter(filter.type().isEmpty() ? null : filter.type(), filter.initiative(), until(filter));
+        var wanted = new Deadlines.Filter(
+                filter.type().isEmpty() ? null : filter.type(), filter.initiative(), until(filter));
         return deadlines.pending(wanted, after, limit).stream().map(it -> new Entry(item(it), it.cursor()));
     }
 
@@ -98,11 +107,26 @@ public class PendingWork {
 
     private PendingItem item(MyTasks.TaskView task) {
         Instant due = task.due();
-        return new PendingItem(TASK, task.id(), task.name(), task.about(), due == null ? null : calendar.dayOf(due),
-                due != null && due.isBefore(clock.instant()), task.assignee() != null, "/tasks/" + task.id());
+        return new PendingItem(
+                TASK,
+                task.id(),
+                task.name(),
+                task.about(),
+                due == null ? null : calendar.dayOf(due),
+                due != null && due.isBefore(clock.instant()),
+                task.assignee() != null,
+                "/tasks/" + task.id());
     }
 
     private static PendingItem item(Deadline it) {
-        return new PendingItem(it.kind(), it.id().toString(), it.title(), Objects.toString(it.initiativeName(), ""), it.day(), it.overdue(), false, it.path());
+        return new PendingItem(
+                it.kind(),
+                it.id().toString(),
+                it.title(),
+                Objects.toString(it.initiativeName(), ""),
+                it.day(),
+                it.overdue(),
+                false,
+                it.path());
     }
 }

@@ -14,14 +14,25 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
 /** Saves a filter under a name. It replaces the user's view of the same name. */
-@CommandRoute(name = "save-view", summary = "Save a filter of your pending work under a name", page = "/inbox/views",
-        status = HttpStatus.CREATED, back = "/inbox", notice = "pending.view.saved", errors = CommandRoute.Errors.ALL)
+@CommandRoute(
+        name = "save-view",
+        summary = "Save a filter of your pending work under a name",
+        page = "/inbox/views",
+        status = HttpStatus.CREATED,
+        back = "/inbox",
+        notice = "pending.view.saved",
+        errors = CommandRoute.Errors.ALL)
 public class SaveView implements InputCommand<None, SaveView.SavedViewInput, SavedView> {
 
     private static final int MAX_NAME = 60;
     private static final int MAX_VIEWS = 20;
 
-    public record SavedViewInput(@Nullable String name, @Nullable String type, @Nullable UUID initiative, InboxFilter.@Nullable DueWithin due, @Nullable String scope) {}
+    public record SavedViewInput(
+            @Nullable String name,
+            @Nullable String type,
+            @Nullable UUID initiative,
+            InboxFilter.@Nullable DueWithin due,
+            @Nullable String scope) {}
 
     private final SavedViews views;
     private final PendingWork work;
@@ -42,7 +53,10 @@ public class SaveView implements InputCommand<None, SaveView.SavedViewInput, Sav
         check.validate();
         InboxFilter filter = work.filter(input.type(), input.initiative(), input.due(), input.scope());
         List<SavedView> mine = views.mine();
-        Optional<UUID> replaced = mine.stream().filter(it -> it.name().equalsIgnoreCase(name)).map(SavedView::id).findFirst();
+        Optional<UUID> replaced = mine.stream()
+                .filter(it -> it.name().equalsIgnoreCase(name))
+                .map(SavedView::id)
+                .findFirst();
         if (replaced.isEmpty() && mine.size() >= MAX_VIEWS) {
             throw StateMoved.slip("problem.too-many-views", MAX_VIEWS);
         }

@@ -26,7 +26,9 @@ public class SavedViews implements SubjectLoader<SavedView> {
 
     public List<SavedView> mine() {
         return jdbc.sql("SELECT id, name, query FROM inbox_saved_filter WHERE person = ? ORDER BY lower(name), id")
-                .param(actor.person()).query(Rows.of(SavedView.class)).list();
+                .param(actor.person())
+                .query(Rows.of(SavedView.class))
+                .list();
     }
 
     void save(SavedView view) {
@@ -35,7 +37,8 @@ public class SavedViews implements SubjectLoader<SavedView> {
                         INSERT INTO inbox_saved_filter (id, person, name, query) VALUES (?, ?, ?, ?)
                         ON CONFLICT (id) DO UPDATE SET name = excluded.name, query = excluded.query
                         """)
-                .params(view.id(), actor.person(), view.name(), view.query()).update();
+                .params(view.id(), actor.person(), view.name(), view.query())
+                .update();
     }
 
     void delete(SavedView view) {

@@ -39,7 +39,8 @@ record FormCommandHandler<S, R>(
 
     String submit(HttpServletRequest request, NativeWebRequest upload, Model model, RedirectAttributes flash) {
         Visit<S> visit = visit(request, model, false);
-        String question = Confirmation.pending(definition.type(), visit.target.parameters()).orElse(null);
+        String question = Confirmation.pending(definition.type(), visit.target.parameters())
+                .orElse(null);
         return pages.sent(visit.layout, visit.form, upload, model, question, data -> forms.submit(
                         definition,
                         visit.target,

@@ -50,7 +50,8 @@ class FormGrids {
     }
 
     /** An import never submits the form: the user sees the new rows first. */
-    void importRows(FormSchema schema, MultiValueMap<String, String> params, MultiValueMap<String, MultipartFile> files) {
+    void importRows(
+            FormSchema schema, MultiValueMap<String, String> params, MultiValueMap<String, MultipartFile> files) {
         String action = params.getFirst(FormBody.ACTION);
         for (FormField list : grids(schema)) {
             String pasted = Objects.requireNonNullElse(params.getFirst(PASTED + list.key()), "");
@@ -66,9 +67,11 @@ class FormGrids {
 
     Map<String, GridView> views(FormSchema schema, ObjectNode data, UUID initiative) {
         return grids(schema).stream()
-                .collect(Collectors.toMap(FormField::key, list -> new GridView(
-                        rows.verdicts(initiative, list, data.path(list.key())),
-                        (GridView.ImportReport) request.getAttribute(REPORT + list.key()))));
+                .collect(Collectors.toMap(
+                        FormField::key,
+                        list -> new GridView(
+                                rows.verdicts(initiative, list, data.path(list.key())),
+                                (GridView.ImportReport) request.getAttribute(REPORT + list.key()))));
     }
 
     private static List<FormField> grids(FormSchema schema) {
@@ -79,7 +82,11 @@ class FormGrids {
     }
 
     private GridView.ImportReport importInto(
-            FormSchema schema, FormField list, MultiValueMap<String, String> params, String pasted, @Nullable MultipartFile file) {
+            FormSchema schema,
+            FormField list,
+            MultiValueMap<String, String> params,
+            String pasted,
+            @Nullable MultipartFile file) {
         JsonNode existing = FormBody.decode(schema, params).path(list.key());
         try {
             GridRows.Imported imported = read(list, existing, pasted, file);
@@ -116,8 +123,12 @@ class FormGrids {
     /** Blank rows are dropped. New rows get indexes beyond any that a page sends; reading the parameters closes the gap. */
     private static void append(FormField list, List<Map<String, String>> added, MultiValueMap<String, String> params) {
         String prefix = list.key() + "[";
-        params.entrySet().removeIf(it -> it.getKey().startsWith(prefix) && it.getValue().stream().allMatch(String::isBlank));
-        params.computeIfPresent(SHOWN, (key, names) -> names.stream().filter(it -> !it.startsWith(prefix)).toList());
+        params.entrySet()
+                .removeIf(it ->
+                        it.getKey().startsWith(prefix) && it.getValue().stream().allMatch(String::isBlank));
+        params.computeIfPresent(SHOWN, (key, names) -> names.stream()
+                .filter(it -> !it.startsWith(prefix))
+                .toList());
         List<String> ticked = FormField.flatten(list.children()).stream()
                 .map(FormField::key)
                 .filter(params.getOrDefault(TICK + list.key(), List.of())::contains)

@@ -197,7 +197,13 @@ public class StartFormPage {
     }
 
     /** @param question message key of the confirmation that the user has yet to give, or null */
-    String sent(Around around, Handed form, NativeWebRequest request, Model model, @Nullable String question, Function<ObjectNode, String> act) {
+    String sent(
+            Around around,
+            Handed form,
+            NativeWebRequest request,
+            Model model,
+            @Nullable String question,
+            Function<ObjectNode, String> act) {
         MultiValueMap<String, String> typed = TypedForm.plain(typed(request));
         Handed handed = form.on(form.topic().on(request.getParameter(TOPIC)));
         try {
@@ -264,7 +270,9 @@ public class StartFormPage {
         if (asks) {
             return edited(around, handed, typed, List.of(), model);
         }
-        return question == null ? next : new Confirmation(question, around.about(), around.path(), around.path(), typed).show(model);
+        return question == null
+                ? next
+                : new Confirmation(question, around.about(), around.path(), around.path(), typed).show(model);
     }
 
     private String again(Around around) {

@@ -18,8 +18,11 @@ import org.springframework.http.HttpStatus;
 
 /** A team member writes a comment. Mentioned colleagues are notified. */
 @CommandRoute(
-        name = "add-comment", summary = "Comment on a record; kind is tasks, projects, actions or todos",
-        page = "/comments/{kind}/{id}", status = HttpStatus.CREATED, customPage = true)
+        name = "add-comment",
+        summary = "Comment on a record; kind is tasks, projects, actions or todos",
+        page = "/comments/{kind}/{id}",
+        status = HttpStatus.CREATED,
+        customPage = true)
 public class AddComment implements InputCommand<CommentSubject, AddComment.TeamCommentInput, TeamComment> {
 
     public static final int MAX_LENGTH = 2_000;
@@ -67,6 +70,8 @@ public class AddComment implements InputCommand<CommentSubject, AddComment.TeamC
 
     /** Neither an email address nor a longer username counts. */
     private static boolean mentions(String text, String username) {
-        return Pattern.compile("(?iU)(?<!\\w)@" + Pattern.quote(username) + "(?![.@-]?\\w)").matcher(text).find();
+        return Pattern.compile("(?iU)(?<!\\w)@" + Pattern.quote(username) + "(?![.@-]?\\w)")
+                .matcher(text)
+                .find();
     }
 }

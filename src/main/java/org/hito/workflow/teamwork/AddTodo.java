@@ -15,8 +15,13 @@ import org.springframework.http.HttpStatus;
 
 /** A team member gives a colleague a to-do. */
 @CommandRoute(
-        name = "add-todo", summary = "Give a team member a to-do", page = "/initiatives/{id}/todos/new",
-        api = "POST /api/initiatives/{id}/todos", status = HttpStatus.CREATED, back = "/initiatives/{id}/todos", notice = "todo.added")
+        name = "add-todo",
+        summary = "Give a team member a to-do",
+        page = "/initiatives/{id}/todos/new",
+        api = "POST /api/initiatives/{id}/todos",
+        status = HttpStatus.CREATED,
+        back = "/initiatives/{id}/todos",
+        notice = "todo.added")
 @CommandForm(title = "todo.add")
 public class AddTodo implements FormCommand<Initiative, Todo> {
 
@@ -27,7 +32,13 @@ public class AddTodo implements FormCommand<Initiative, Todo> {
     private final CurrentActor actor;
     private final CommunityCalendar calendar;
 
-    AddTodo(Todos todos, TodoTable table, Colleagues colleagues, Trail trail, CurrentActor actor, CommunityCalendar calendar) {
+    AddTodo(
+            Todos todos,
+            TodoTable table,
+            Colleagues colleagues,
+            Trail trail,
+            CurrentActor actor,
+            CommunityCalendar calendar) {
         this.todos = todos;
         this.table = table;
         this.colleagues = colleagues;

@@ -52,7 +52,9 @@ public class Colleagues {
     /** Every team member may write, unless the initiative is on hold or closed. */
     Permission permission(UUID initiative) {
         return Permission.granted()
-                .unless(!team.has(initiative, people.current().id()), () -> new NotAllowed("problem.teamwork-only-team"))
+                .unless(
+                        !team.has(initiative, people.current().id()),
+                        () -> new NotAllowed("problem.teamwork-only-team"))
                 .and(initiatives.status(initiative).work());
     }
 

@@ -8,4 +8,5 @@ import java.util.UUID;
  *
  * @param event the texts are {@code notice.<event>} and {@code notification.<event>.*}
  */
-public record ColleaguesAddressed(String event, UUID initiative, Set<UUID> recipients, String sender, String title, String path) {}
+public record ColleaguesAddressed(
+        String event, UUID initiative, Set<UUID> recipients, String sender, String title, String path) {}

@@ -8,7 +8,13 @@ import org.hito.platform.Permission;
 import org.hito.workflow.task.Notices;
 
 /** Marks a to-do as done and notifies its creator. */
-@CommandRoute(name = "complete-todo", summary = "Mark a to-do as done", page = "/todos/{id}/complete", may = "complete", notice = "todo.completed", errors = CommandRoute.Errors.ALL)
+@CommandRoute(
+        name = "complete-todo",
+        summary = "Mark a to-do as done",
+        page = "/todos/{id}/complete",
+        may = "complete",
+        notice = "todo.completed",
+        errors = CommandRoute.Errors.ALL)
 public class CompleteTodo implements ButtonCommand<Todo, Todo> {
 
     private final Todos todos;

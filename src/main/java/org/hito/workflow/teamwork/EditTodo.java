@@ -13,7 +13,12 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Changes the text, the assignee or the due date of an open to-do. */
-@CommandRoute(name = "edit-todo", summary = "Change or reassign a to-do", page = "/todos/{id}/edit", may = "edit", notice = "todo.edited")
+@CommandRoute(
+        name = "edit-todo",
+        summary = "Change or reassign a to-do",
+        page = "/todos/{id}/edit",
+        may = "edit",
+        notice = "todo.edited")
 @CommandForm(title = "todo.edit")
 public class EditTodo implements FormCommand<Todo, Todo> {
 
@@ -38,7 +43,8 @@ public class EditTodo implements FormCommand<Todo, Todo> {
 
     @Override
     public FormPrefill prefill(Todo todo) {
-        ObjectNode data = JsonNodeFactory.instance.objectNode()
+        ObjectNode data = JsonNodeFactory.instance
+                .objectNode()
                 .put("title", todo.title())
                 .put("assignee", todo.assignee().toString())
                 .put("due", todo.due().toString())

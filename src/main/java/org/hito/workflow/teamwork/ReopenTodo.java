@@ -9,7 +9,13 @@ import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Notices;
 
 /** Returns a completed to-do to its assignee. */
-@CommandRoute(name = "reopen-todo", summary = "Reopen a completed to-do", page = "/todos/{id}/reopen", may = "reopen", notice = "todo.reopened", errors = CommandRoute.Errors.ALL)
+@CommandRoute(
+        name = "reopen-todo",
+        summary = "Reopen a completed to-do",
+        page = "/todos/{id}/reopen",
+        may = "reopen",
+        notice = "todo.reopened",
+        errors = CommandRoute.Errors.ALL)
 public class ReopenTodo implements ButtonCommand<Todo, Todo> {
 
     private final Todos todos;

@@ -25,7 +25,8 @@ class TaskComments implements Commentable {
     public Optional<CommentSubject> find(UUID id) {
         try {
             MyTasks.TaskView task = tasks.view(id.toString());
-            return Optional.ofNullable(task.initiative()).map(it -> new CommentSubject(kind(), id, it.id(), task.name(), "/tasks/" + id));
+            return Optional.ofNullable(task.initiative())
+                    .map(it -> new CommentSubject(kind(), id, it.id(), task.name(), "/tasks/" + id));
         } catch (NotFound notMine) {
             return Optional.empty();
         }

@@ -10,8 +10,16 @@ import java.util.UUID;
  * @param subjectTitle the name of the subject when the comment was written
  */
 public record TeamComment(
-        UUID id, UUID initiative, String subjectKind, UUID subject, String subjectTitle, String text, List<String> mentionedNames,
-        UUID author, String authorName, Instant at) {
+        UUID id,
+        UUID initiative,
+        String subjectKind,
+        UUID subject,
+        String subjectTitle,
+        String text,
+        List<String> mentionedNames,
+        UUID author,
+        String authorName,
+        Instant at) {
 
     public String thread() {
         return CommentSubject.thread(subjectKind, subject);

@@ -40,7 +40,9 @@ class TeamCommentTable {
 
     private PageOf<TeamComment> page(String condition, UUID id, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
-        List<TeamComment> rows = jdbc.sql(SELECT + "WHERE " + condition + (cursor == null ? "" : " AND (c.at, c.id) < (:at, :after)") + " ORDER BY c.at DESC, c.id DESC LIMIT :limit")
+        List<TeamComment> rows = jdbc.sql(
+                        SELECT + "WHERE " + condition + (cursor == null ? "" : " AND (c.at, c.id) < (:at, :after)")
+                                + " ORDER BY c.at DESC, c.id DESC LIMIT :limit")
                 .param("id", id)
                 .param("at", cursor == null ? null : Timestamp.from(cursor.instant(0)))
                 .param("after", cursor == null ? null : cursor.id(1))
@@ -57,7 +59,15 @@ class TeamCommentTable {
                         INSERT INTO inbox_comment (id, initiative, subject_kind, subject, subject_title, text, author, at, mentioned)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)
-                .params(id, subject.initiative(), subject.kind(), subject.id(), subject.title(), text, author, Timestamp.from(at))
+                .params(
+                        id,
+                        subject.initiative(),
+                        subject.kind(),
+                        subject.id(),
+                        subject.title(),
+                        text,
+                        author,
+                        Timestamp.from(at))
                 .param(mentioned.toArray(UUID[]::new))
                 .update();
         return jdbc.sql(SELECT + "WHERE c.id = ?").param(id).query(ROW).single();

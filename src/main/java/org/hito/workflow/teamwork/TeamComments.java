@@ -68,7 +68,9 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
         }
         List<TeamComment> latest = table.about(id, null, LATEST).items();
         boolean mayComment = colleagues.permission(initiative).isGranted();
-        return latest.isEmpty() && !mayComment ? null : new Preview(latest, CommentSubject.thread(kind, id), mayComment);
+        return latest.isEmpty() && !mayComment
+                ? null
+                : new Preview(latest, CommentSubject.thread(kind, id), mayComment);
     }
 
     @Override

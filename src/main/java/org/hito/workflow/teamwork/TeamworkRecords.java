@@ -22,7 +22,9 @@ class TeamworkRecords implements RecordDeclaration {
             .page("/todos/{id}")
             .listedOn("/initiatives/{id}/todos")
             .titledBy("title")
-            .searchable(Searchable.of("todo", "inbox_todo it", "it.title", "/todos/{it.id}").matching("it.title || ' ' || it.details").dated("it.due"))
+            .searchable(Searchable.of("todo", "inbox_todo it", "it.title", "/todos/{it.id}")
+                    .matching("it.title || ' ' || it.details")
+                    .dated("it.due"))
             .events(ADDED, EDITED, COMPLETED, REOPENED)
             .identifiedBy("todo", Todo::id)
             .audited("todoTitle", "title", Todo::title)
@@ -32,10 +34,13 @@ class TeamworkRecords implements RecordDeclaration {
             .audited("todoDone", "done", Todo::done)
             .audited("todoCreator", "created_by", Todo::createdBy);
 
-    static final RecordType<TeamComment> COMMENTS = RecordType.simple("team-comment", "inbox_comment", TeamComment::initiative)
+    static final RecordType<TeamComment> COMMENTS = RecordType.simple(
+                    "team-comment", "inbox_comment", TeamComment::initiative)
             .readableBy(ReadRule.TEAM)
             .listedOn("/initiatives/{id}/comments")
-            .searchable(Searchable.of("team-comment", "inbox_comment it", "it.text", "/comments/{it.subject_kind}/{it.subject}").noting("it.subject_title"))
+            .searchable(Searchable.of(
+                            "team-comment", "inbox_comment it", "it.text", "/comments/{it.subject_kind}/{it.subject}")
+                    .noting("it.subject_title"))
             .events(COMMENTED)
             .identifiedBy("teamComment", TeamComment::id)
             .audited("commentedKind", "subject_kind", TeamComment::subjectKind)

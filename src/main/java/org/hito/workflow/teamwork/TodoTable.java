@@ -37,7 +37,10 @@ class TodoTable {
     }
 
     void lock(UUID id) {
-        jdbc.sql("SELECT id FROM inbox_todo WHERE id = ? FOR UPDATE").param(id).query(UUID.class).optional();
+        jdbc.sql("SELECT id FROM inbox_todo WHERE id = ? FOR UPDATE")
+                .param(id)
+                .query(UUID.class)
+                .optional();
     }
 
     PageOf<Todo> of(UUID initiative, boolean done, @Nullable String after, int limit) {
@@ -45,13 +48,16 @@ class TodoTable {
     }
 
     PageOf<Todo> openCreatedBy(UUID person, @Nullable String after, int limit) {
-        String inTeam = "EXISTS (SELECT 1 FROM %s m WHERE m.initiative = t.initiative AND m.person = :id)".formatted(Team.TODAY);
+        String inTeam = "EXISTS (SELECT 1 FROM %s m WHERE m.initiative = t.initiative AND m.person = :id)"
+                .formatted(Team.TODAY);
         return page("t.created_by = :id AND NOT t.done AND i.status <> 'CLOSED' AND " + inTeam, person, after, limit);
     }
 
     private PageOf<Todo> page(String condition, UUID id, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
-        List<Todo> rows = jdbc.sql(ALL + "WHERE " + condition + (cursor == null ? "" : " AND (t.due, t.id) > (:day, :after)") + " ORDER BY t.due, t.id LIMIT :limit")
+        List<Todo> rows = jdbc.sql(
+                        ALL + "WHERE " + condition + (cursor == null ? "" : " AND (t.due, t.id) > (:day, :after)")
+                                + " ORDER BY t.due, t.id LIMIT :limit")
                 .param("id", id)
                 .param("day", cursor == null ? null : cursor.day(0))
                 .param("after", cursor == null ? null : cursor.id(1))
@@ -64,13 +70,23 @@ class TodoTable {
     Todo add(UUID initiative, AddTodoForm form, UUID creator) {
         return change(
                 "INSERT INTO inbox_todo (id, initiative, title, details, assignee, due, done, created_by) VALUES (?, ?, ?, ?, ?, ?, false, ?)",
-                UUID.randomUUID(), initiative, form.title().strip(), text(form.details()), UUID.fromString(form.assignee()), form.due(), creator);
+                UUID.randomUUID(),
+                initiative,
+                form.title().strip(),
+                text(form.details()),
+                UUID.fromString(form.assignee()),
+                form.due(),
+                creator);
     }
 
     Todo edit(UUID id, EditTodoForm form) {
         return change(
                 "UPDATE inbox_todo SET title = ?, details = ?, assignee = ?, due = ? WHERE id = ?",
-                form.title().strip(), text(form.details()), UUID.fromString(form.assignee()), form.due(), id);
+                form.title().strip(),
+                text(form.details()),
+                UUID.fromString(form.assignee()),
+                form.due(),
+                id);
     }
 
     Todo setDone(UUID id, boolean done) {
@@ -78,7 +94,10 @@ class TodoTable {
     }
 
     private Todo change(String sql, Object... values) {
-        return jdbc.sql("WITH changed AS (" + sql + " RETURNING *) " + SELECT.formatted("changed")).params(values).query(ROW).single();
+        return jdbc.sql("WITH changed AS (" + sql + " RETURNING *) " + SELECT.formatted("changed"))
+                .params(values)
+                .query(ROW)
+                .single();
     }
 
     private static String text(@Nullable String optional) {

@@ -66,7 +66,9 @@ public class Todos implements SubjectLoader<Todo> {
         boolean involved = me.equals(todo.assignee())
                 || me.equals(todo.createdBy())
                 || team.of(todo.initiative()).contains(new Team.Member(todo.initiative(), me, TeamRole.DIRECTOR));
-        return colleagues.permission(todo.initiative()).unless(!involved, () -> new NotAllowed("problem.todo-not-yours"));
+        return colleagues
+                .permission(todo.initiative())
+                .unless(!involved, () -> new NotAllowed("problem.todo-not-yours"));
     }
 
     Permission permissionWhileOpen(Todo todo) {
@@ -74,7 +76,11 @@ public class Todos implements SubjectLoader<Todo> {
     }
 
     Map<String, List<FormOption>> formOptions(UUID initiative) {
-        return Map.of("colleagues", colleagues.of(initiative).stream().map(it -> new FormOption(it.id().toString(), it.displayName())).toList());
+        return Map.of(
+                "colleagues",
+                colleagues.of(initiative).stream()
+                        .map(it -> new FormOption(it.id().toString(), it.displayName()))
+                        .toList());
     }
 
     @Override

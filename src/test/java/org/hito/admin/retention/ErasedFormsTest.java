@@ -65,17 +65,22 @@ class ErasedFormsTest {
         CreationScene.Stage stage = scene.registered();
         RequestPostProcessor director = as.person(stage.director());
         String initiative = "/api/initiatives/" + stage.initiative();
-        String form = "{\"data\":{\"title\":\"Llamar a %s\",\"assignee\":\"%s\",\"due\":\"2190-01-01\"}}".formatted(name, stage.director());
-        String todo = JsonPath.read(Answer.of(mvc, 201, post(initiative + "/todos").with(director), form), "$.id");
+        String form = "{\"data\":{\"title\":\"Llamar a %s\",\"assignee\":\"%s\",\"due\":\"2190-01-01\"}}"
+                .formatted(name, stage.director());
+        String todo =
+                JsonPath.read(Answer.of(mvc, 201, post(initiative + "/todos").with(director), form), "$.id");
         Answer.of(mvc, 201, post("/api/comments/todos/" + todo).with(director), "{\"text\":\"Vino " + name + "\"}");
         Answer.of(mvc, 201, post("/api/inbox/views").with(as.person(person)), "{\"name\":\"Todo\"}");
 
         erase(person);
 
         for (String list : List.of("/todos", "/comments", "/history")) {
-            assertThat(Answer.of(mvc, 200, get(initiative + list).with(director))).contains(MARK).doesNotContain(barrientos);
+            assertThat(Answer.of(mvc, 200, get(initiative + list).with(director)))
+                    .contains(MARK)
+                    .doesNotContain(barrientos);
         }
-        assertThat(jdbc.queryForList("SELECT id FROM inbox_saved_filter WHERE person = ?", person)).isEmpty();
+        assertThat(jdbc.queryForList("SELECT id FROM inbox_saved_filter WHERE person = ?", person))
+                .isEmpty();
     }
 
     @Test

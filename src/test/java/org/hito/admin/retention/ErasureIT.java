@@ -336,7 +336,10 @@ class ErasureIT {
         StandingErasures.Erased erased = erased(secretary);
         assertThat(erased.acts()).isPositive();
         assertThat(told(erased))
-                .contains("Su nombre: la ley exige conservar", "Su correo y su acceso sí se borran", "Se conserva · Hasta");
+                .contains(
+                        "Su nombre: la ley exige conservar",
+                        "Su correo y su acceso sí se borran",
+                        "Se conserva · Hasta");
         assertThat(Answer.of(mvc, 200, get("/retention").with(as.visitor("auditor"))))
                 .contains("Los datos de "
                         + jdbc.sql("SELECT display_name FROM person WHERE id = ?")

@@ -120,7 +120,9 @@ class OldStepsIT {
                 .isNotEmpty()
                 .allMatch(it -> it > 0);
         assertThat(Answer.of(mvc, 200, get("/retention").with(as.visitor("admin"))))
-                .contains("Se compactan 730 días después de terminar el proceso", "Última depuración: " + count("engine_kept_process"));
+                .contains(
+                        "Se compactan 730 días después de terminar el proceso",
+                        "Última depuración: " + count("engine_kept_process"));
     }
 
     private void archivedStepsAreStillComparedWithTheAuditLog() {

@@ -129,7 +129,8 @@ public final class GrowingPages {
         pages.put(
                 "chair",
                 List.of("/", "/initiatives", "/decisions", "/minutes", "/projects", "/lately", COMMONEST, ONE));
-        pages.put("council1", List.of("/", "/inbox", "/councils", "/decisions", "/calendar", "/projects", "/conditions"));
+        pages.put(
+                "council1", List.of("/", "/inbox", "/councils", "/decisions", "/calendar", "/projects", "/conditions"));
         pages.put("secretary", List.of("/", "/inbox", "/minutes", "/cockpit/council", COMMONEST));
         pages.put("professional", List.of("/", "/projects", "/calendar", "/charges", "/cockpit", "/councils"));
         pages.put(

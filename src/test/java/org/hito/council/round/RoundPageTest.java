@@ -138,7 +138,13 @@ class RoundPageTest {
         Cookie chair = as.cookie(council.chair());
         Cookie member = as.cookie(council.members().get(1));
         String round = "/rounds/" + scene.last(council).id();
-        page(302, post(round + "/recusals").param("_confirmed", "true").cookie(member).with(csrf()).param("grounds", "Mi empresa se beneficia"));
+        page(
+                302,
+                post(round + "/recusals")
+                        .param("_confirmed", "true")
+                        .cookie(member)
+                        .with(csrf())
+                        .param("grounds", "Mi empresa se beneficia"));
         assertThat(page(200, get(round).cookie(member)))
                 .contains("Usted tiene un impedimento")
                 .doesNotContain("Resumen para el consejo", "value=\"APPROVE\"");
@@ -228,11 +234,18 @@ class RoundPageTest {
         String round = "/rounds/" + scene.last(council).id();
         String seat = council.seats().get(2).toString();
         assertThat(page(200, get(round).cookie(member))).contains("id=\"claim-seat\"");
-        page(302, post(round + "/recusals").param("_confirmed", "true").cookie(member).with(csrf()).param("seat", seat));
+        page(
+                302,
+                post(round + "/recusals")
+                        .param("_confirmed", "true")
+                        .cookie(member)
+                        .with(csrf())
+                        .param("seat", seat));
         assertThat(scene.last(council).roll().get(2).claims()).isEmpty();
         page(
                 302,
-                post(round + "/recusals").param("_confirmed", "true")
+                post(round + "/recusals")
+                        .param("_confirmed", "true")
                         .cookie(member)
                         .with(csrf())
                         .param("seat", seat)
@@ -245,14 +258,16 @@ class RoundPageTest {
         assertThat(page(200, get(round).cookie(chair))).contains(ruling);
         page(
                 403,
-                post(ruling).param("_confirmed", "true")
+                post(ruling)
+                        .param("_confirmed", "true")
                         .cookie(member)
                         .with(csrf())
                         .param("ruling", "UPHELD")
                         .param("grounds", "Así es, se vio"));
         page(
                 302,
-                post(ruling).param("_confirmed", "true")
+                post(ruling)
+                        .param("_confirmed", "true")
                         .cookie(chair)
                         .with(csrf())
                         .param("ruling", "UPHELD")
@@ -289,7 +304,12 @@ class RoundPageTest {
         assertThat(page(200, get(body).cookie(as.cookie(council.chair())))).contains("Suplente: suplente");
         page(302, post(seat + "/end").param("_confirmed", "true").cookie(admin).with(csrf()));
         assertThat(page(200, get(body).cookie(admin))).doesNotContain("Suplente: suplente");
-        page(403, post(seat + "/end").param("_confirmed", "true").cookie(as.cookie(council.chair())).with(csrf()));
+        page(
+                403,
+                post(seat + "/end")
+                        .param("_confirmed", "true")
+                        .cookie(as.cookie(council.chair()))
+                        .with(csrf()));
     }
 
     private String page(int status, MockHttpServletRequestBuilder request) throws Exception {

@@ -200,7 +200,9 @@ class SecretBallotTest {
         String waiting = Answer.of(mvc, 200, get(page).with(as.visitor(secretary)));
         assertThat(waiting)
                 .contains(
-                        "Falta el voto de: ", "Si alguien se retiró, registre su salida", "Se puede cerrar cuando termine")
+                        "Falta el voto de: ",
+                        "Si alguien se retiró, registre su salida",
+                        "Se puede cerrar cuando termine")
                 .doesNotContain("Contar los votos", page + "/close");
         String told = client.ok(secretary, get(session), null);
         assertThat(JsonPath.<List<String>>read(told, "$.agenda[0].awaited"))

@@ -115,7 +115,8 @@ class DirectionTest {
         assertThat(seen(stage.director(), "/initiatives")).contains(led);
         assertThat(seen(stage.director(), "/")).contains(led);
         assertThat(refused(hold(stage.director()), 403)).contains("Esta acción corresponde a " + named(other));
-        assertThat(refused(hold(creation.member(stage, "PROFESSIONAL")), 403)).contains("la dirección de la iniciativa");
+        assertThat(refused(hold(creation.member(stage, "PROFESSIONAL")), 403))
+                .contains("la dirección de la iniciativa");
         assertThat(page(stage.director(), "/history")).contains(named(other) + ", por " + named(stage.director()));
         assertThat(page(stage.director(), "/direction"))
                 .contains("Reemplaza a la dirección hasta el", "Terminar el reemplazo");

@@ -117,11 +117,18 @@ class MilestoneDatesTest {
     }
 
     private String simulated(Stage stage, String days) {
-        return Answer.of(mvc, 200, get("/initiatives/" + stage.initiative() + "/plan").param("days", days).with(as.visitor(stage.director())));
+        return Answer.of(
+                mvc,
+                200,
+                get("/initiatives/" + stage.initiative() + "/plan")
+                        .param("days", days)
+                        .with(as.visitor(stage.director())));
     }
 
     private static int figure(String page, String name) {
-        return Pattern.compile("id=\"delay-" + name + "\">([^<]+)").matcher(page).results()
+        return Pattern.compile("id=\"delay-" + name + "\">([^<]+)")
+                .matcher(page)
+                .results()
                 .map(it -> Integer.parseInt(it.group(1)))
                 .findFirst()
                 .orElseThrow();

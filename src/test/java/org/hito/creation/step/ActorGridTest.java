@@ -59,8 +59,10 @@ class ActorGridTest {
         "Bello, MACHINERY, false, Faltan datos, TO_COMPLETE",
         "'', '', true, Faltan datos, TO_COMPLETE"
     })
-    void theVerdictIsWhatSubmittingGives(String municipality, String link, String constituted, String verdict, Standing standing) {
-        assertThat(Answer.of(mvc, 200, row("refresh", firm, municipality, link, constituted))).contains(verdict + ": 1");
+    void theVerdictIsWhatSubmittingGives(
+            String municipality, String link, String constituted, String verdict, Standing standing) {
+        assertThat(Answer.of(mvc, 200, row("refresh", firm, municipality, link, constituted)))
+                .contains(verdict + ": 1");
         assertThat(register.of(stage.initiative())).isEmpty();
 
         Answer.of(mvc, 302, row("complete", firm, municipality, link, constituted));
@@ -73,7 +75,8 @@ class ActorGridTest {
         Answer.of(mvc, 302, row("complete", firm + " S.A.S.", "Cali", "MACHINERY", "true"));
         openTheStep();
 
-        assertThat(Answer.of(mvc, 200, row("refresh", firm, "Bello", "MACHINERY", "true"))).contains("No elegible: 1");
+        assertThat(Answer.of(mvc, 200, row("refresh", firm, "Bello", "MACHINERY", "true")))
+                .contains("No elegible: 1");
         Answer.of(mvc, 302, row("complete", firm, "Bello", "MACHINERY", "true"));
 
         assertThat(standings()).containsExactly(Standing.NOT_ADMITTED);
@@ -83,28 +86,37 @@ class ActorGridTest {
     void aLaterFormThatOnlyConfirmsTheLegalStatusAdmitsTheFirm() {
         Answer.of(mvc, 302, row("complete", firm, "Bello", "MACHINERY", "false"));
 
-        scene.as(stage.director(), () -> scene.inTransaction(() -> {
-            register.tell(stage.initiative(), List.of(new ActorFacts(firm, null, null, null, null, null, null, null, true)));
-            return firm;
-        }));
+        scene.as(
+                stage.director(),
+                () -> scene.inTransaction(() -> {
+                    register.tell(
+                            stage.initiative(),
+                            List.of(new ActorFacts(firm, null, null, null, null, null, null, null, true)));
+                    return firm;
+                }));
 
         assertThat(standings()).containsExactly(Standing.PARTICIPANT);
     }
 
     @Test
     void aFileIsAppendedAndWhatWasSkippedIsReported() {
-        String csv = """
+        String csv =
+                """
                 Afiliados
                 Ciudad;Razón social;Eslabón;Constituida;Teléfono
                 Bello;%1$s;Infraestructura;sí;1
                 Bello;%1$s A;maquinaria;;2
                 Bello;%1$s B;<b>otro</b>;;3
                 Bello;%1$s C;Infraestructura;no;4
-                """.formatted(firm);
+                """
+                        .formatted(firm);
 
-        String page = Answer.of(mvc, 200, row("import:actors", firm, "Cali", "", "true")
-                .file(file("empresas.csv", csv))
-                .param("_tick.actors", "constituted"));
+        String page = Answer.of(
+                mvc,
+                200,
+                row("import:actors", firm, "Cali", "", "true")
+                        .file(file("empresas.csv", csv))
+                        .param("_tick.actors", "constituted"));
 
         assertThat(page)
                 .contains("Filas agregadas: 3", "«Teléfono»", "Se omitió «" + firm + "»", "«&lt;b&gt;otro&lt;/b&gt;»")
@@ -132,14 +144,17 @@ class ActorGridTest {
     }
 
     private List<Standing> standings() {
-        return register.of(stage.initiative()).stream().map(RegisteredActor::standing).toList();
+        return register.of(stage.initiative()).stream()
+                .map(RegisteredActor::standing)
+                .toList();
     }
 
     private static MockMultipartFile file(String name, String text) {
         return new MockMultipartFile("_sheet.actors", name, null, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private MockMultipartHttpServletRequestBuilder row(String action, String name, String municipality, String link, String constituted) {
+    private MockMultipartHttpServletRequestBuilder row(
+            String action, String name, String municipality, String link, String constituted) {
         return press(action)
                 .param("actors[0].name", name)
                 .param("actors[0].kind", "FIRM")

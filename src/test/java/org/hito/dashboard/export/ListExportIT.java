@@ -39,45 +39,47 @@ class ListExportIT {
     CommunityCalendar calendar;
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "/initiatives",
-        "/findings",
-        "/conditions?all=true",
-        "/minutes",
-        "/decisions",
-        "/bodies",
-        "/charges?status=",
-        "/services",
-        "/people",
-        "/invitations",
-        "/projects",
-        "/lately",
-        "/inbox",
-        "/calendar",
-        "/initiatives/{initiative}/todos",
-        "/initiatives/{initiative}/comments",
-        "/audit/search?kind=role",
-        "/initiatives/{initiative}/markets",
-        "/initiatives/{initiative}/anchors",
-        "/initiatives/{initiative}/commitments",
-        "/initiatives/{initiative}/encounters",
-        "/initiatives/{initiative}/networks",
-        "/initiatives/{initiative}/needs",
-        "/initiatives/{initiative}/services",
-        "/initiatives/{initiative}/communications",
-        "/initiatives/{initiative}/representation",
-        "/initiatives/{initiative}/enrolments",
-        "/initiatives/{initiative}/funding",
-        "/initiatives/{initiative}/actors",
-        "/initiatives/{initiative}/groups",
-        "/initiatives/{initiative}/projects",
-        "/initiatives/{initiative}/results",
-        "/initiatives/{initiative}/years",
-        "/initiatives/{initiative}/history",
-        "/services/{cluster_service}",
-        "/indicators/{results_indicator}",
-        "/contributions/{contribution}",
-        "/projects/{project}/documents"})
+    @ValueSource(
+            strings = {
+                "/initiatives",
+                "/findings",
+                "/conditions?all=true",
+                "/minutes",
+                "/decisions",
+                "/bodies",
+                "/charges?status=",
+                "/services",
+                "/people",
+                "/invitations",
+                "/projects",
+                "/lately",
+                "/inbox",
+                "/calendar",
+                "/initiatives/{initiative}/todos",
+                "/initiatives/{initiative}/comments",
+                "/audit/search?kind=role",
+                "/initiatives/{initiative}/markets",
+                "/initiatives/{initiative}/anchors",
+                "/initiatives/{initiative}/commitments",
+                "/initiatives/{initiative}/encounters",
+                "/initiatives/{initiative}/networks",
+                "/initiatives/{initiative}/needs",
+                "/initiatives/{initiative}/services",
+                "/initiatives/{initiative}/communications",
+                "/initiatives/{initiative}/representation",
+                "/initiatives/{initiative}/enrolments",
+                "/initiatives/{initiative}/funding",
+                "/initiatives/{initiative}/actors",
+                "/initiatives/{initiative}/groups",
+                "/initiatives/{initiative}/projects",
+                "/initiatives/{initiative}/results",
+                "/initiatives/{initiative}/years",
+                "/initiatives/{initiative}/history",
+                "/services/{cluster_service}",
+                "/indicators/{results_indicator}",
+                "/contributions/{contribution}",
+                "/projects/{project}/documents"
+            })
     void aListOffersAWorkbookWithoutMessageKeys(String path) throws Exception {
         assertThat(open("auditor", path).getContentAsString()).contains("export=xlsx");
         assertThat(export("auditor", path).stream().flatMap(Row::stream).filter(Objects::nonNull))
@@ -104,9 +106,15 @@ class ListExportIT {
 
     @Test
     void followsTheReadRuleOfThePage() throws Exception {
-        assertThat(open("council1", "/initiatives/{initiative}/needs?export=xlsx").getStatus()).isEqualTo(403);
-        assertThat(open("admin", "/initiatives/{initiative}/funding?export=xlsx").getStatus()).isEqualTo(404);
-        assertThat(export("admin", "/initiatives").get(1).getPhysicalCellCount()).as("reference and name").isEqualTo(2);
+        assertThat(open("council1", "/initiatives/{initiative}/needs?export=xlsx")
+                        .getStatus())
+                .isEqualTo(403);
+        assertThat(open("admin", "/initiatives/{initiative}/funding?export=xlsx")
+                        .getStatus())
+                .isEqualTo(404);
+        assertThat(export("admin", "/initiatives").get(1).getPhysicalCellCount())
+                .as("reference and name")
+                .isEqualTo(2);
         assertThat(export("director", "/charges?status=")).hasSizeGreaterThan(1);
         assertThat(export("council1", "/charges?status=")).hasSize(1);
     }
@@ -130,7 +138,8 @@ class ListExportIT {
                 .orElseThrow();
 
         assertThat(open("auditor", link).getContentAsString()).containsPattern("^\ufeff\"[^\"]+\";");
-        assertThat(open("auditor", link.replace("excel=true", "")).getContentAsString()).containsPattern("^\ufeff\"[^\"]+\",");
+        assertThat(open("auditor", link.replace("excel=true", "")).getContentAsString())
+                .containsPattern("^\ufeff\"[^\"]+\",");
     }
 
     private List<Row> export(String user, String path) throws Exception {
@@ -141,11 +150,15 @@ class ListExportIT {
 
     /** A table name in braces stands for a record of the operating initiative. */
     private MockHttpServletResponse open(String user, String path) throws Exception {
-        String url = Pattern.compile("\\{(\\w+)}").matcher(path).replaceAll(it -> jdbc.queryForObject(
-                it.group(1).equals("initiative")
-                        ? ENERGY
-                        : "SELECT id FROM %s WHERE initiative = (%s) LIMIT 1".formatted(it.group(1), ENERGY),
-                String.class));
-        return mvc.perform(get(url).header("Accept-Language", "es").with(as.visitor(user))).andReturn().getResponse();
+        String url = Pattern.compile("\\{(\\w+)}")
+                .matcher(path)
+                .replaceAll(it -> jdbc.queryForObject(
+                        it.group(1).equals("initiative")
+                                ? ENERGY
+                                : "SELECT id FROM %s WHERE initiative = (%s) LIMIT 1".formatted(it.group(1), ENERGY),
+                        String.class));
+        return mvc.perform(get(url).header("Accept-Language", "es").with(as.visitor(user)))
+                .andReturn()
+                .getResponse();
     }
 }

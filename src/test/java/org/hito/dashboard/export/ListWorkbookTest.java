@@ -47,7 +47,8 @@ class ListWorkbookTest {
     @Test
     void hasTheRowsOfAllPagesAndThenTheWarning() throws IOException {
         List<String> all = IntStream.range(0, 1200).mapToObj(n -> "row " + n).toList();
-        ListExport.offer(model, "test", next -> PageOf.of(all, next, 200, it -> it)).column("text", it -> it);
+        ListExport.offer(model, "test", next -> PageOf.of(all, next, 200, it -> it))
+                .column("text", it -> it);
 
         assertThat(written("Changed"))
                 .extracting(it -> it.getCellText(0))
@@ -58,7 +59,8 @@ class ListWorkbookTest {
 
     @Test
     void rejectsAListAboveTheLimit() {
-        ListExport.offer(model, "test", Collections.nCopies(ListWorkbook.MAX_ROWS + 1, "x")).column("text", it -> it);
+        ListExport.offer(model, "test", Collections.nCopies(ListWorkbook.MAX_ROWS + 1, "x"))
+                .column("text", it -> it);
 
         assertThatThrownBy(() -> written(null)).isInstanceOf(BadInput.class);
     }
@@ -66,7 +68,8 @@ class ListWorkbookTest {
     private List<Row> written(String warning) throws IOException {
         StaticMessageSource texts = new StaticMessageSource();
         texts.setUseCodeAsDefaultMessage(true);
-        return rows(new ListWorkbook(texts, Locale.ENGLISH, ZoneId.of("America/Bogota")).write(ListExport.offeredIn(model), warning));
+        return rows(new ListWorkbook(texts, Locale.ENGLISH, ZoneId.of("America/Bogota"))
+                .write(ListExport.offeredIn(model), warning));
     }
 
     static List<Row> rows(byte[] file) throws IOException {

@@ -42,7 +42,14 @@ class DirectorChecklistTest {
     }
 
     private Optional<String> nextStep(UUID director) throws Exception {
-        String home = mvc.perform(get("/").with(as.visitor(director))).andReturn().getResponse().getContentAsString();
-        return Pattern.compile("(?s)checklist-title.*?aria-current=\"step\".*?href=\"([^\"]+)\"").matcher(home).results().map(it -> it.group(1)).findFirst();
+        String home = mvc.perform(get("/").with(as.visitor(director)))
+                .andReturn()
+                .getResponse()
+                .getContentAsString();
+        return Pattern.compile("(?s)checklist-title.*?aria-current=\"step\".*?href=\"([^\"]+)\"")
+                .matcher(home)
+                .results()
+                .map(it -> it.group(1))
+                .findFirst();
     }
 }

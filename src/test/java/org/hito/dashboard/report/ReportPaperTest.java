@@ -26,14 +26,19 @@ import org.springframework.beans.factory.annotation.Autowired;
 class ReportPaperTest {
 
     /** One blue pixel. */
-    private static final String LOGO = "data:image/png;base64,iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAIAAACQd1PeAAAADElEQVR4nGPgjkkCAAE/AMqNwaQhAAAAAElFTkSuQmCC";
+    private static final String LOGO =
+            "data:image/png;base64,iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAIAAACQd1PeAAAADElEQVR4nGPgjkkCAAE/AMqNwaQhAAAAAElFTkSuQmCC";
 
     @Autowired
     PdfPrinter printer;
 
     @Test
     void aLongTableRepeatsItsHeadingsOnEveryPage() throws IOException {
-        Table table = new Table("Lista", cells("Iniciativa", "Fase"), Collections.nCopies(90, cells("Cluster de nombre largo", "Movilización")), "");
+        Table table = new Table(
+                "Lista",
+                cells("Iniciativa", "Fase"),
+                Collections.nCopies(90, cells("Cluster de nombre largo", "Movilización")),
+                "");
         Map<String, Object> values = Map.of(
                 "language", "es",
                 "title", "Informe",
@@ -45,11 +50,14 @@ class ReportPaperTest {
                 "bars", List.of(),
                 "parts", List.of());
 
-        byte[] paper = printer.print(new PdfSheet("report/report-paper", values, Locale.forLanguageTag("es"), UUID.randomUUID(), Instant.EPOCH));
+        byte[] paper = printer.print(new PdfSheet(
+                "report/report-paper", values, Locale.forLanguageTag("es"), UUID.randomUUID(), Instant.EPOCH));
 
         try (PDDocument pdf = Loader.loadPDF(paper)) {
             assertThat(pdf.getNumberOfPages()).isGreaterThan(1);
-            assertThat(pdf.getPage(0).getResources().getXObjectNames()).as("the logo").isNotEmpty();
+            assertThat(pdf.getPage(0).getResources().getXObjectNames())
+                    .as("the logo")
+                    .isNotEmpty();
             for (int page = 1; page <= pdf.getNumberOfPages(); page++) {
                 PDFTextStripper text = new PDFTextStripper();
                 text.setStartPage(page);

@@ -84,12 +84,14 @@ class GlobalSearchIT {
                 var statement = superuser.createStatement()) {
             statement.execute("ANALYZE");
         }
-        jdbc.execute("SET LOCAL enable_seqscan = off; SET LOCAL enable_indexscan = off; SET LOCAL enable_nestloop = off");
+        jdbc.execute(
+                "SET LOCAL enable_seqscan = off; SET LOCAL enable_indexscan = off; SET LOCAL enable_nestloop = off");
         // with this cost, an index wins even on a table of a few rows
         jdbc.execute("SET LOCAL cpu_operator_cost = 1");
         for (Searchable declared : types.all(Searchable.class)) {
             for (String text : declared.texts()) {
-                String sql = "EXPLAIN SELECT 1 FROM %s WHERE searchable_text(%s) LIKE '%%xyz%%'".formatted(declared.from(), text);
+                String sql = "EXPLAIN SELECT 1 FROM %s WHERE searchable_text(%s) LIKE '%%xyz%%'"
+                        .formatted(declared.from(), text);
                 assertThat(jdbc.queryForList(sql, String.class))
                         .as(sql)
                         .anyMatch(line -> line.contains("Index Cond: (searchable_text("));
@@ -145,11 +147,15 @@ class GlobalSearchIT {
         List<String> closed = List.of("project", "action", "condition");
         closed.forEach(type -> assertThat(all("council2", type)).as(type).isNotEmpty());
 
-        jdbc.update("UPDATE council_round_seat SET recusal = 'DECLARED' WHERE holder = ?", as.view("council2").id());
+        jdbc.update(
+                "UPDATE council_round_seat SET recusal = 'DECLARED' WHERE holder = ?",
+                as.view("council2").id());
 
         closed.forEach(type -> assertThat(all("council2", type)).as(type).isEmpty());
         // the page of a condition opens, but its read rule hides it from recused members
-        assertThat(disagreements("council2")).filteredOn(it -> !it.startsWith("condition")).isEmpty();
+        assertThat(disagreements("council2"))
+                .filteredOn(it -> !it.startsWith("condition"))
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -171,11 +177,16 @@ class GlobalSearchIT {
     /** Opens the pages of some records of each type that the user finds, and of some that only the auditor finds. */
     private List<String> disagreements(String user) throws Exception {
         List<String> wrong = new ArrayList<>();
-        for (String type : types.all(Searchable.class).stream().map(Searchable::type).distinct().toList()) {
+        for (String type : types.all(Searchable.class).stream()
+                .map(Searchable::type)
+                .distinct()
+                .toList()) {
             List<SearchHit> found = all(user, type);
             Stream<SearchHit> hidden = all("auditor", type).stream()
-                    .filter(it -> !found.contains(it) && it.url().endsWith(it.id().toString()));
-            for (SearchHit hit : Stream.concat(found.stream().limit(2), hidden.limit(2)).toList()) {
+                    .filter(it ->
+                            !found.contains(it) && it.url().endsWith(it.id().toString()));
+            for (SearchHit hit :
+                    Stream.concat(found.stream().limit(2), hidden.limit(2)).toList()) {
                 int status = open(user, hit.url()).getStatus();
                 if ((status == 200) != found.contains(hit)) {
                     wrong.add(type + " " + hit.url() + " answers " + status);
@@ -192,7 +203,8 @@ class GlobalSearchIT {
     }
 
     private List<String> ids(String user, String typed, String type) throws Exception {
-        return json.readTree(Answer.of(mvc, 200, get("/api/search").param("q", typed).header("Authorization", as.bearer(user))))
+        return json.readTree(Answer.of(
+                        mvc, 200, get("/api/search").param("q", typed).header("Authorization", as.bearer(user))))
                 .required("results")
                 .valueStream()
                 .filter(it -> it.path("type").asString().equals(type))

@@ -40,6 +40,8 @@ class StatusTableTest {
 
     private static Level level(Signal signal, int extent) {
         Map<String, Object> inputs = Map.of("signal", signal.name(), "extent", extent);
-        return Level.valueOf((String) DecisionTables.evaluate("operation", "initiative-status", inputs).get(0).get("level"));
+        return Level.valueOf((String) DecisionTables.evaluate("operation", "initiative-status", inputs)
+                .get(0)
+                .get("level"));
     }
 }

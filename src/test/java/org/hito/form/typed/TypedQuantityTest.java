@@ -9,7 +9,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TypedQuantityTest {
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             11,5 %                  | %                        | 11.5
             11.5%                   | porcentaje de las ventas | 11.5
             -3 por ciento           | %                        | -3
@@ -29,7 +32,10 @@ class TypedQuantityTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             11,5 %          | empresas
             5 dólares       | COP
             $ 325           | millones de pesos
@@ -44,7 +50,9 @@ class TypedQuantityTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"325,5 millones|325500000", "500 mil pesos|500000", "2 mill.|2000000"})
+    @CsvSource(
+            delimiter = '|',
+            value = {"325,5 millones|325500000", "500 mil pesos|500000", "2 mill.|2000000"})
     void readsAmountsWithAScale(String typed, BigDecimal expected) {
         assertThat(TypedAmount.read(typed, 2, "COP")).contains(expected);
     }

@@ -90,7 +90,9 @@ class KeycloakIT {
                 .containsSubsequence("identity.person-came", "identity.role-given-by-rule", "identity.signed-in-by");
 
         // she has no password, and so no other way in
-        assertThat(browser.open("/me/accounts").send("/leave", Map.of("_confirmed", "true")).status())
+        assertThat(browser.open("/me/accounts")
+                        .send("/leave", Map.of("_confirmed", "true"))
+                        .status())
                 .isEqualTo(409);
 
         Map<String, Object> account =
@@ -141,7 +143,8 @@ class KeycloakIT {
 
         browser.send("/sign-out", Map.of());
         assertThat(browser.text()).contains("su sesión de Keycloak sigue abierta");
-        browser.follow("Cerrar también la sesión de Keycloak").send("/logout-confirm", Map.of("confirmLogout", "Logout"));
+        browser.follow("Cerrar también la sesión de Keycloak")
+                .send("/logout-confirm", Map.of("confirmLogout", "Logout"));
         assertThat(browser.path()).isEqualTo("/sign-in");
         assertThat(browser.follow("Ingresar con Keycloak").path()).startsWith("/realms/camara");
     }

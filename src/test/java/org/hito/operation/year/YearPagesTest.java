@@ -107,11 +107,14 @@ class YearPagesTest {
         String plan = "/initiatives/" + stage.initiative() + "/years";
         assertThat(page(stage, plan)).doesNotContain("/actions/new");
         addAction(stage, 409, "Antes de aprobar", year.first(), year.last());
-        scene.as(stage.director(), () -> scene.inTransaction(() -> {
-            Year approved = years.change(year.id(), it -> it.decided(Outcome.APPROVED, null, it.begunAt()));
-            trail.record(YearTrail.standing(approved, "operation.year-decided").with("outcome", "APPROVED"));
-            return approved;
-        }));
+        scene.as(
+                stage.director(),
+                () -> scene.inTransaction(() -> {
+                    Year approved = years.change(year.id(), it -> it.decided(Outcome.APPROVED, null, it.begunAt()));
+                    trail.record(YearTrail.standing(approved, "operation.year-decided")
+                            .with("outcome", "APPROVED"));
+                    return approved;
+                }));
 
         addAction(stage, 422, "Fechas invertidas", year.last(), year.first());
         addAction(stage, 302, "Rueda de negocios", year.first(), year.last());
@@ -119,14 +122,24 @@ class YearPagesTest {
 
         assertThat(actions.of(year.id())).extracting(YearAction::name).containsExactly("Rueda de negocios", "Feria");
         assertThat(page(stage, plan)).contains("/actions/new", "12.500.000 COP");
-        assertThat(page(stage, "/initiatives/" + stage.initiative() + "/history")).contains("agregó la acción «Feria»");
+        assertThat(page(stage, "/initiatives/" + stage.initiative() + "/history"))
+                .contains("agregó la acción «Feria»");
     }
 
     private void addAction(Stage stage, int status, String name, LocalDate start, LocalDate end) {
-        Answer.of(mvc, status, post("/initiatives/" + stage.initiative() + "/actions/new")
-                .with(as.visitor(stage.director())).accept("text/html")
-                .param("name", name).param("axis", "INNOVATION").param("deliverable", "Informe").param("owner", "Ana")
-                .param("start", start.toString()).param("end", end.toString()).param("money", "12,5 millones"));
+        Answer.of(
+                mvc,
+                status,
+                post("/initiatives/" + stage.initiative() + "/actions/new")
+                        .with(as.visitor(stage.director()))
+                        .accept("text/html")
+                        .param("name", name)
+                        .param("axis", "INNOVATION")
+                        .param("deliverable", "Informe")
+                        .param("owner", "Ana")
+                        .param("start", start.toString())
+                        .param("end", end.toString())
+                        .param("money", "12,5 millones"));
     }
 
     private Year begun(Stage stage) {

@@ -110,7 +110,10 @@ class OrganisationWebTest {
         String asked = page(200, cordeleria("complete"));
 
         assertThat(asked)
-                .contains("Ya está registrada «Cordelerías del Aburrá Ltda»", "/actors/" + first, "Guardar como otra organización")
+                .contains(
+                        "Ya está registrada «Cordelerías del Aburrá Ltda»",
+                        "/actors/" + first,
+                        "Guardar como otra organización")
                 .contains("value=\"Cordelería del Aburrá\"");
         assertThat(found("director", "cordeleria")).containsExactly(first);
         String[] read = Pattern.compile("name=\"_warned\" value=\"([^\"]+)\"")

@@ -12,15 +12,21 @@ import org.junit.jupiter.api.Test;
 class MainMenuTest {
 
     private static final MenuEntry HOME = MenuEntry.of(MenuSection.HOME, 10, "home", "/");
-    private static final MenuEntry LIST = MenuEntry.of(MenuSection.INITIATIVES, 10, "list", "/initiatives").including("/cockpit");
-    private static final MenuEntry AGENDA = MenuEntry.of(MenuSection.COUNCILS, 10, "agenda", "/cockpit/council").onlyFor(Role.DIRECTOR);
+    private static final MenuEntry LIST =
+            MenuEntry.of(MenuSection.INITIATIVES, 10, "list", "/initiatives").including("/cockpit");
+    private static final MenuEntry AGENDA =
+            MenuEntry.of(MenuSection.COUNCILS, 10, "agenda", "/cockpit/council").onlyFor(Role.DIRECTOR);
     private static final MenuEntry MINUTES = MenuEntry.of(MenuSection.COUNCILS, 20, "minutes", "/minutes");
     private static final List<MenuEntry> ENTRIES = List.of(MINUTES, AGENDA, LIST, HOME);
 
     @Test
     void aSectionOpensTheFirstPageThatTheRoleSees() {
-        assertThat(menu("DIRECTOR", "/").sections()).extracting(MainMenu.Section::path).containsExactly("/", "/initiatives", "/cockpit/council");
-        assertThat(menu("AUDITOR", "/").sections()).extracting(MainMenu.Section::path).containsExactly("/", "/initiatives", "/minutes");
+        assertThat(menu("DIRECTOR", "/").sections())
+                .extracting(MainMenu.Section::path)
+                .containsExactly("/", "/initiatives", "/cockpit/council");
+        assertThat(menu("AUDITOR", "/").sections())
+                .extracting(MainMenu.Section::path)
+                .containsExactly("/", "/initiatives", "/minutes");
     }
 
     @Test
@@ -42,7 +48,8 @@ class MainMenuTest {
     @Test
     void guestsAndAnonymousVisitorsHaveNoMenu() {
         assertThat(new MainMenu(ENTRIES, null, "/").sections()).isEmpty();
-        assertThat(new MainMenu(ENTRIES, new FramePerson.Person("Ana", List.of("FIRM"), true), "/").sections()).isEmpty();
+        assertThat(new MainMenu(ENTRIES, new FramePerson.Person("Ana", List.of("FIRM"), true), "/").sections())
+                .isEmpty();
     }
 
     private static MainMenu menu(String role, String path) {

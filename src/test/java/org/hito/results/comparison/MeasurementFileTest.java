@@ -168,7 +168,10 @@ class MeasurementFileTest {
                         .with(as.visitor(adviser))
                         .accept("text/html"));
         assertThat(page)
-                .contains("La mediana es 39 en las que participaron y 99,5 en las demás", "Comparación indicativa", "muy pocas")
+                .contains(
+                        "La mediana es 39 en las que participaron y 99,5 en las demás",
+                        "Comparación indicativa",
+                        "muy pocas")
                 .contains("no prueba que la iniciativa")
                 .doesNotContain("Telares ");
     }

@@ -36,14 +36,12 @@ class ConditionPages {
             @RequestParam(required = false) @Nullable String after,
             Model model) {
         ConditionList.Filter filter = new ConditionList.Filter(id(initiative), id(body), !all);
-        model.addAttribute(
-                "conditions",
-                list.page(filter, after, ROWS)
-                        .with(views::of));
+        model.addAttribute("conditions", list.page(filter, after, ROWS).with(views::of));
         model.addAttribute("initiativeId", id(initiative));
         model.addAttribute("bodyId", id(body));
         model.addAttribute("all", all);
-        ListExport.offer(model, "conditions", next -> list.page(filter, next, PageLimit.MAX).with(views::of))
+        ListExport.offer(model, "conditions", next -> list.page(filter, next, PageLimit.MAX)
+                        .with(views::of))
                 .column("description", it -> it.text())
                 .column("initiative", it -> it.initiative(), it -> it.name())
                 .column("council", it -> it.body().name())

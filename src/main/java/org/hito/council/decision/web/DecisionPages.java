@@ -89,7 +89,8 @@ class DecisionPages {
         model.addAttribute("reviews", DecisionFilter.Review.values());
         model.addAttribute("bodies", bodies.all());
         model.addAttribute("initiatives", choice);
-        ListExport.offer(model, "decisions", next -> register.page(filter, next, PageLimit.MAX).with(views::of))
+        ListExport.offer(model, "decisions", next -> register.page(filter, next, PageLimit.MAX)
+                        .with(views::of))
                 .column("date", it -> it.decidedAt())
                 .column("title", it -> titles.say(it.title()))
                 .column("initiative", it -> it.initiative(), it -> it.name())

@@ -71,11 +71,10 @@ class MinutesPages {
             Model model) {
         UUID id = body == null || body.isEmpty() ? null : Ids.of(body);
         MinutesList.Filter filter = new MinutesList.Filter(id, null, null);
-        model.addAttribute(
-                "rows",
-                list.page(filter, after, ROWS).with(views::lines));
+        model.addAttribute("rows", list.page(filter, after, ROWS).with(views::lines));
         model.addAttribute("votes", votes.waiting().stream().map(views::vote).toList());
-        ListExport.offer(model, "minutes", next -> list.page(filter, next, PageLimit.MAX).with(views::lines))
+        ListExport.offer(model, "minutes", next -> list.page(filter, next, PageLimit.MAX)
+                        .with(views::lines))
                 .column("council", it -> it.body().name())
                 .column("number", it -> it.number())
                 .column("title", it -> it.title())

@@ -90,7 +90,8 @@ class BodyPages {
             SessionAccess sessionAccess,
             People people,
             Commands commands,
-            CommunityCalendar calendar, SessionSchedule schedule) {
+            CommunityCalendar calendar,
+            SessionSchedule schedule) {
         this.bodies = bodies;
         this.views = views;
         this.rounds = rounds;

@@ -33,11 +33,21 @@ class CouncilMenu {
 
     @Bean
     SectionPage councilSectionPage() {
-        return SectionPage.of(InitiativeSection.GOVERNANCE, 30, "menu.initiative.council", initiative -> "/bodies/" + initiative.body()).when(reader -> reader.initiative().body() != null);
+        return SectionPage.of(
+                        InitiativeSection.GOVERNANCE,
+                        30,
+                        "menu.initiative.council",
+                        initiative -> "/bodies/" + initiative.body())
+                .when(reader -> reader.initiative().body() != null);
     }
 
     @Bean
     SectionPage advisersSectionPage() {
-        return SectionPage.of(InitiativeSection.GOVERNANCE, 40, "BodyKind.ADVISORY_COUNCIL", initiative -> "/bodies/" + initiative.advisoryBody()).when(reader -> reader.initiative().advisoryBody() != null);
+        return SectionPage.of(
+                        InitiativeSection.GOVERNANCE,
+                        40,
+                        "BodyKind.ADVISORY_COUNCIL",
+                        initiative -> "/bodies/" + initiative.advisoryBody())
+                .when(reader -> reader.initiative().advisoryBody() != null);
     }
 }

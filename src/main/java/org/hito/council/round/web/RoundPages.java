@@ -46,7 +46,8 @@ class RoundPages {
             BallotBox ballots,
             PassedSeats passed,
             MessageSource messages,
-            Commands commands, RoundPageModel pageModel) {
+            Commands commands,
+            RoundPageModel pageModel) {
         this.access = access;
         this.views = views;
         this.ballots = ballots;

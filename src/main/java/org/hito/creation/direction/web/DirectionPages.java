@@ -32,7 +32,13 @@ class DirectionPages {
     private final Team team;
     private final People people;
 
-    DirectionPages(Naming naming, DirectionViews views, InitiativeAccess access, InitiativeFrames frames, Team team, People people) {
+    DirectionPages(
+            Naming naming,
+            DirectionViews views,
+            InitiativeAccess access,
+            InitiativeFrames frames,
+            Team team,
+            People people) {
         this.naming = naming;
         this.views = views;
         this.access = access;
@@ -58,7 +64,8 @@ class DirectionPages {
         List<Team.Member> members = team.of(initiative.id()).stream()
                 .filter(member -> !initiative.directors().contains(member.person()))
                 .toList();
-        Map<UUID, PersonView> names = people.all(members.stream().map(Team.Member::person).toList());
+        Map<UUID, PersonView> names =
+                people.all(members.stream().map(Team.Member::person).toList());
         return members.stream()
                 .flatMap(member -> Stream.ofNullable(names.get(member.person()))
                         .map(person -> new StaffMember(person.displayName(), member.role())))

@@ -14,17 +14,23 @@ class CreationMenu {
 
     @Bean
     SectionPage dossierSectionPage() {
-        return SectionPage.of(InitiativeSection.PLAN, 20, "menu.initiative.dossier", "/dossier").when(Reader::seesDossier);
+        return SectionPage.of(InitiativeSection.PLAN, 20, "menu.initiative.dossier", "/dossier")
+                .when(Reader::seesDossier);
     }
 
     @Bean
     SectionPage scheduleSectionPage(InitiativeAccess access) {
-        return SectionPage.of(InitiativeSection.PLAN, 40, "menu.initiative.schedule", "/plan").when(reader -> reader.initiative().status().open()).when(reader -> reader.initiative().phase() != null).when(reader -> access.permission(reader.initiative(), TeamRole.DIRECTOR).isGranted());
+        return SectionPage.of(InitiativeSection.PLAN, 40, "menu.initiative.schedule", "/plan")
+                .when(reader -> reader.initiative().status().open())
+                .when(reader -> reader.initiative().phase() != null)
+                .when(reader -> access.permission(reader.initiative(), TeamRole.DIRECTOR)
+                        .isGranted());
     }
 
     @Bean
     SectionPage mapSectionPage() {
-        return SectionPage.of(InitiativeSection.FIRMS, 90, "menu.initiative.map", "/map").when(Reader::seesDossier);
+        return SectionPage.of(InitiativeSection.FIRMS, 90, "menu.initiative.map", "/map")
+                .when(Reader::seesDossier);
     }
 
     @Bean

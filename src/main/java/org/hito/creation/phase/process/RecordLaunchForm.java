@@ -17,5 +17,6 @@ public record RecordLaunchForm(
         @Nullable List<Coverage> coverage,
         @Nullable List<String> evidence) {
 
-    record Coverage(String outlet, @Nullable String kind, @Nullable LocalDate publishedOn, @Nullable String reference) {}
+    record Coverage(
+            String outlet, @Nullable String kind, @Nullable LocalDate publishedOn, @Nullable String reference) {}
 }

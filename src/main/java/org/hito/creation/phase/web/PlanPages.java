@@ -159,7 +159,10 @@ class PlanPages {
             Initiative initiative = access.visible(Ids.ofInitiative(id));
             List<MilestonePlan.Move> moves = replan.preview(initiative.id(), sent);
             model.addAttribute("moves", PlanPreview.of(moves).moves());
-            moves.stream().findFirst().flatMap(it -> split(initiative, it)).ifPresent(it -> model.addAttribute("split", it));
+            moves.stream()
+                    .findFirst()
+                    .flatMap(it -> split(initiative, it))
+                    .ifPresent(it -> model.addAttribute("split", it));
         } catch (FormInvalid invalid) {
             return refused(id, sent, invalid, model);
         }

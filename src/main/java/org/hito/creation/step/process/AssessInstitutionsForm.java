@@ -14,7 +14,12 @@ public record AssessInstitutionsForm(
         @Nullable List<String> evidence) {
 
     record Row(
-            String name, ActorKind kind, @Nullable String part, String capacity, @Nullable String willingness, @Nullable String limits) {}
+            String name,
+            ActorKind kind,
+            @Nullable String part,
+            String capacity,
+            @Nullable String willingness,
+            @Nullable String limits) {}
 
     record Gap(String gap, @Nullable String filledBy, @Nullable LocalDate expectedBy) {}
 }

@@ -29,5 +29,9 @@ public record LinkBeneficiariesForm(
             @Nullable String primaryIdentity) {}
 
     record Joined(
-            String name, ActorKind kind, @Nullable LocalDate joinedOn, @Nullable String municipality, @Nullable String contribution) {}
+            String name,
+            ActorKind kind,
+            @Nullable LocalDate joinedOn,
+            @Nullable String municipality,
+            @Nullable String contribution) {}
 }

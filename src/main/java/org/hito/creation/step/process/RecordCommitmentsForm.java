@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /** What actors have committed to. */
 public record RecordCommitmentsForm(
-        List<Row> commitments, @Nullable List<Bottleneck> bottlenecks, @Nullable String firmCommitment, @Nullable List<String> evidence) {
+        List<Row> commitments,
+        @Nullable List<Bottleneck> bottlenecks,
+        @Nullable String firmCommitment,
+        @Nullable List<String> evidence) {
 
     record Row(
             String actor,

@@ -27,5 +27,10 @@ public record ValidateActivityForm(
             @Nullable String remarks) {}
 
     record BusinessPerson(
-            String name, @Nullable String firm, @Nullable String position, @Nullable LocalDate consultedOn, String opinion, @Nullable String remarks) {}
+            String name,
+            @Nullable String firm,
+            @Nullable String position,
+            @Nullable LocalDate consultedOn,
+            String opinion,
+            @Nullable String remarks) {}
 }

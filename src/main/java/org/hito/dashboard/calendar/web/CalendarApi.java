@@ -35,7 +35,9 @@ class CalendarApi {
             @Nullable Instant until,
             String title,
             String path,
-            boolean over, String type, boolean overdue) {}
+            boolean over,
+            String type,
+            boolean overdue) {}
 
     private final DaysAhead days;
     private final CommunityCalendar calendar;
@@ -54,7 +56,16 @@ class CalendarApi {
             throw new BadInput("problem.calendar-too-long", YEARS);
         }
         List<DatedJson> found = days.between(from, to).stream()
-                .map(it -> new DatedJson(it.kind(), it.day(), it.at(), it.until(), it.title(), it.path(), it.over(), it.type(), it.overdue(calendar.today())))
+                .map(it -> new DatedJson(
+                        it.kind(),
+                        it.day(),
+                        it.at(),
+                        it.until(),
+                        it.title(),
+                        it.path(),
+                        it.over(),
+                        it.type(),
+                        it.overdue(calendar.today())))
                 .toList();
         return new PageOf<>(found, null);
     }

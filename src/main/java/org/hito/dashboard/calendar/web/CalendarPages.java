@@ -1,7 +1,5 @@
 package org.hito.dashboard.calendar.web;
 
-import org.hito.platform.web.ListExport;
-import org.hito.platform.PageOf;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
@@ -11,7 +9,9 @@ import org.hito.dashboard.calendar.DaysAhead;
 import org.hito.identity.CalendarAddresses;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.PageOf;
 import org.hito.platform.WorkingDays;
+import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
 import org.springframework.stereotype.Controller;

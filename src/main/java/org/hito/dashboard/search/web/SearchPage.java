@@ -55,7 +55,8 @@ class SearchPage implements LoggedReads {
     }
 
     @GetMapping("/search")
-    String search(@RequestParam(defaultValue = "") String q, @RequestParam(defaultValue = "") String type, Model model) {
+    String search(
+            @RequestParam(defaultValue = "") String q, @RequestParam(defaultValue = "") String type, Model model) {
         int limit = type.isEmpty() ? PER_TYPE : SHOWN_OF_ONE_TYPE + 1;
         model.addAttribute("q", q.strip());
         model.addAttribute("type", type);

@@ -15,17 +15,20 @@ class FirmsMenu {
 
     @Bean
     MenuEntry servicesMenuEntry() {
-        return MenuEntry.of(MenuSection.FIRMS, 20, "menu.services", "/services").onlyFor(Role.DIRECTOR, Role.PROFESSIONAL, Role.SECRETARY, Role.AUDITOR);
+        return MenuEntry.of(MenuSection.FIRMS, 20, "menu.services", "/services")
+                .onlyFor(Role.DIRECTOR, Role.PROFESSIONAL, Role.SECRETARY, Role.AUDITOR);
     }
 
     @Bean
     MenuEntry receivablesMenuEntry() {
-        return MenuEntry.of(MenuSection.FIRMS, 30, "menu.receivables", "/charges").onlyFor(Role.DIRECTOR, Role.PROFESSIONAL, Role.SECRETARY, Role.AUDITOR);
+        return MenuEntry.of(MenuSection.FIRMS, 30, "menu.receivables", "/charges")
+                .onlyFor(Role.DIRECTOR, Role.PROFESSIONAL, Role.SECRETARY, Role.AUDITOR);
     }
 
     @Bean
     SectionPage needsSectionPage() {
-        return SectionPage.of(InitiativeSection.FIRMS, 30, "menu.initiative.needs", "/needs").when(Reader::seesWork);
+        return SectionPage.of(InitiativeSection.FIRMS, 30, "menu.initiative.needs", "/needs")
+                .when(Reader::seesWork);
     }
 
     @Bean
@@ -35,7 +38,8 @@ class FirmsMenu {
 
     @Bean
     SectionPage eventsSectionPage() {
-        return SectionPage.of(InitiativeSection.FIRMS, 50, "menu.initiative.events", "/encounters").when(Reader::seesWork);
+        return SectionPage.of(InitiativeSection.FIRMS, 50, "menu.initiative.events", "/encounters")
+                .when(Reader::seesWork);
     }
 
     @Bean
@@ -45,12 +49,15 @@ class FirmsMenu {
 
     @Bean
     SectionPage anchorsSectionPage() {
-        return SectionPage.of(InitiativeSection.FIRMS, 70, "menu.initiative.anchors", "/anchors").when(Reader::seesWork);
+        return SectionPage.of(InitiativeSection.FIRMS, 70, "menu.initiative.anchors", "/anchors")
+                .when(Reader::seesWork);
     }
 
     @Bean
     SectionPage marketsSectionPage() {
-        return SectionPage.of(InitiativeSection.FIRMS, 80, "business.abroad", "/markets").when(Reader::seesWork).when(reader -> reader.initiative().hasOperated());
+        return SectionPage.of(InitiativeSection.FIRMS, 80, "business.abroad", "/markets")
+                .when(Reader::seesWork)
+                .when(reader -> reader.initiative().hasOperated());
     }
 
     @Bean
@@ -60,6 +67,11 @@ class FirmsMenu {
 
     @Bean
     SectionPage receivablesSectionPage() {
-        return SectionPage.of(InitiativeSection.FUNDING, 20, "menu.receivables", initiative -> "/charges?initiative=" + initiative.id()).when(Reader::seesWork);
+        return SectionPage.of(
+                        InitiativeSection.FUNDING,
+                        20,
+                        "menu.receivables",
+                        initiative -> "/charges?initiative=" + initiative.id())
+                .when(Reader::seesWork);
     }
 }

@@ -45,7 +45,8 @@ class ChargePages {
             ChargeViews views,
             InitiativeAccess access,
             Documents documents,
-            SettledThings settled, InitiativeFrames frames) {
+            SettledThings settled,
+            InitiativeFrames frames) {
         this.charges = charges;
         this.views = views;
         this.access = access;

@@ -84,13 +84,11 @@ class ServicePages {
     }
 
     private String list(@Nullable UUID initiative, String line, String charging, @Nullable String after, Model model) {
-        Services.Filter filter = new Services.Filter(initiative, Constants.ifNamed(ServiceLine.values(), line), Constants.ifNamed(Charging.values(), charging));
-        model.addAttribute(
-                "page",
-                services.page(
-                        filter,
-                        after,
-                        PageLimit.DEFAULT));
+        Services.Filter filter = new Services.Filter(
+                initiative,
+                Constants.ifNamed(ServiceLine.values(), line),
+                Constants.ifNamed(Charging.values(), charging));
+        model.addAttribute("page", services.page(filter, after, PageLimit.DEFAULT));
         model.addAttribute("line", line);
         model.addAttribute("charging", charging);
         model.addAttribute("lines", ServiceLine.values());
@@ -113,9 +111,7 @@ class ServicePages {
         ClusterService service = find(id);
         model.addAttribute("service", service);
         Services.Given given = new Services.Given(null, service.id(), null, null);
-        model.addAttribute(
-                "page",
-                services.deliveries(given, after, PageLimit.DEFAULT));
+        model.addAttribute("page", services.deliveries(given, after, PageLimit.DEFAULT));
         model.addAttribute("overrides", services.overrides(service));
         model.addAttribute("months", window.months());
         Initiative initiative = initiatives.get(service.initiative());

@@ -152,7 +152,8 @@ class ActionPages {
         PlannedAction subject = find(place);
         model.addAttribute("previewing", true);
         try {
-            List<ActionPreview.MovedAction> moves = ActionPreview.of(tell.preview(subject, sent)).moves();
+            List<ActionPreview.MovedAction> moves =
+                    ActionPreview.of(tell.preview(subject, sent)).moves();
             model.addAttribute("moves", moves);
             moves.stream()
                     .findFirst()

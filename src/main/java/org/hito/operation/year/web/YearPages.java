@@ -101,7 +101,9 @@ class YearPages {
                 actions.of(year.id()).stream()
                         .limit(1)
                         .anyMatch(it -> commands.permits(TellAction.class, new PlannedAction(year, it))));
-        model.addAttribute("mayAddAction", year.status() == YearStatus.APPROVED && commands.permits(AddAction.class, initiatives.get(initiative)));
+        model.addAttribute(
+                "mayAddAction",
+                year.status() == YearStatus.APPROVED && commands.permits(AddAction.class, initiatives.get(initiative)));
         List<YearPaper> papers = years.papers(year);
         model.addAttribute("papers", papers);
         model.addAttribute("conditions", conditions(initiative, papers));

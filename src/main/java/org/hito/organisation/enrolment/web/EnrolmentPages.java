@@ -42,10 +42,9 @@ class EnrolmentPages {
     @GetMapping("/initiatives/{id}/enrolments")
     String list(@PathVariable String id, Model model) {
         UUID initiative = Ids.ofInitiative(id);
-        List<EnrolmentView> all = enrolments.of(initiative).stream().map(views::view).toList();
-        model.addAttribute(
-                "enrolments",
-                all);
+        List<EnrolmentView> all =
+                enrolments.of(initiative).stream().map(views::view).toList();
+        model.addAttribute("enrolments", all);
         Initiative visible = access.visible(initiative);
         InitiativeFrame shown = frames.of(visible);
         model.addAttribute("shown", shown);

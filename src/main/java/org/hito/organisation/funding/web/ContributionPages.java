@@ -43,7 +43,10 @@ class ContributionPages {
         model.addAttribute("told", told);
         model.addAttribute("files", names);
         model.addAttribute("stopped", projects.frozen(contribution).orElse(null));
-        ListExport.offer(model, "movements", Objects.requireNonNullElse(told.movements(), List.<ContributionJson.MovementJson>of()))
+        ListExport.offer(
+                        model,
+                        "movements",
+                        Objects.requireNonNullElse(told.movements(), List.<ContributionJson.MovementJson>of()))
                 .column("date", it -> it.day())
                 .column("description", it -> it.concept())
                 .column("payee", it -> it.payee())

@@ -14,7 +14,9 @@ class OrganisationMenu {
 
     @Bean
     MenuEntry directoryMenuEntry() {
-        return MenuEntry.of(MenuSection.FIRMS, 10, "menu.directory", "/actors").onlyFor(Role.DIRECTOR, Role.PROFESSIONAL, Role.SECRETARY, Role.AUDITOR).including("/contacts", "/needs", "/encounters", "/networks", "/anchors");
+        return MenuEntry.of(MenuSection.FIRMS, 10, "menu.directory", "/actors")
+                .onlyFor(Role.DIRECTOR, Role.PROFESSIONAL, Role.SECRETARY, Role.AUDITOR)
+                .including("/contacts", "/needs", "/encounters", "/networks", "/anchors");
     }
 
     @Bean

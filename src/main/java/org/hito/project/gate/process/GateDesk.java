@@ -44,7 +44,9 @@ class GateDesk {
             DecideGate decideGate,
             CommunityCalendar calendar,
             CurrentActor currentActor,
-            JsonMapper json, Projects projects, MessageSource messages) {
+            JsonMapper json,
+            Projects projects,
+            MessageSource messages) {
         this.findings = findings;
         this.decideGate = decideGate;
         this.calendar = calendar;
@@ -64,9 +66,14 @@ class GateDesk {
     FormSchema labelled(TaskFacts task, FormSchema form) {
         FormOption cancel = new FormOption(GateOutcome.KILL.name(), text("confirm.cancel-project"));
         FormField decision = form.field("decision").orElseThrow();
-        List<FormOption> options = decision.options().stream().map(it -> it.value().equals(cancel.value()) ? cancel : it).toList();
-        String stage = text("project.under-review", text("Gate." + projects.get(ProjectKey.of(task)).gate()));
-        return form.withChoice(decision.path(), options).helping(decision.path(), (stage + " " + decision.help()).strip());
+        List<FormOption> options = decision.options().stream()
+                .map(it -> it.value().equals(cancel.value()) ? cancel : it)
+                .toList();
+        String stage = text(
+                "project.under-review",
+                text("Gate." + projects.get(ProjectKey.of(task)).gate()));
+        return form.withChoice(decision.path(), options)
+                .helping(decision.path(), (stage + " " + decision.help()).strip());
     }
 
     private String text(String key, Object... arguments) {

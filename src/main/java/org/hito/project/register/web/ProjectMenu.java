@@ -14,7 +14,8 @@ class ProjectMenu {
 
     @Bean
     MenuEntry projectsMenuEntry() {
-        return MenuEntry.of(MenuSection.PROJECTS, 10, "MenuSection.PROJECTS", "/projects").including("/groups");
+        return MenuEntry.of(MenuSection.PROJECTS, 10, "MenuSection.PROJECTS", "/projects")
+                .including("/groups");
     }
 
     @Bean
@@ -24,6 +25,7 @@ class ProjectMenu {
 
     @Bean
     SectionPage groupsSectionPage() {
-        return SectionPage.of(InitiativeSection.PROJECTS, 20, "menu.initiative.groups", "/groups").when(Reader::seesWork);
+        return SectionPage.of(InitiativeSection.PROJECTS, 20, "menu.initiative.groups", "/groups")
+                .when(Reader::seesWork);
     }
 }

@@ -86,7 +86,8 @@ class ProjectPages {
     private void show(AskedProjects asked, @Nullable String after, Model model) {
         Optional<ProjectFilter> filter = asked.filter();
         boolean oneStage = filter.map(ProjectFilter::stage).isPresent();
-        ListExport.offer(model, "projects", next -> filter.map(it -> list.page(it, next, PageLimit.MAX)).orElseGet(PageOf::empty))
+        ListExport.offer(model, "projects", next -> filter.map(it -> list.page(it, next, PageLimit.MAX))
+                        .orElseGet(PageOf::empty))
                 .column("reference", it -> it.reference())
                 .column("name", it -> it.name())
                 .column("initiative", it -> it.initiativeName())

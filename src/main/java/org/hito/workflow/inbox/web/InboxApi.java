@@ -28,13 +28,21 @@ class InboxApi {
 
     @GetMapping("/api/inbox")
     @Operation(summary = "List your tasks, to-dos and other pending work by due date")
-    PageOf<PendingItem> pending(@RequestParam(required = false) @Nullable String type, @RequestParam(required = false) @Nullable UUID initiative, @RequestParam(required = false) InboxFilter.@Nullable DueWithin due, @RequestParam(required = false) @Nullable String scope, @RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+    PageOf<PendingItem> pending(
+            @RequestParam(required = false) @Nullable String type,
+            @RequestParam(required = false) @Nullable UUID initiative,
+            @RequestParam(required = false) InboxFilter.@Nullable DueWithin due,
+            @RequestParam(required = false) @Nullable String scope,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
         return work.page(work.filter(type, initiative, due, scope), after, PageLimit.of(limit));
     }
 
     @GetMapping("/api/inbox/views")
     @Operation(summary = "List your saved views by name")
-    PageOf<SavedView> views(@RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+    PageOf<SavedView> views(
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
         return PageOf.of(views.mine(), after, PageLimit.of(limit), SavedView::id);
     }
 }

@@ -37,7 +37,14 @@ class InboxPage {
     private final Team team;
     private final CurrentActor actor;
 
-    InboxPage(PendingWork work, SavedViews views, Notices notices, Awaited awaited, InitiativeChoices choices, Team team, CurrentActor actor) {
+    InboxPage(
+            PendingWork work,
+            SavedViews views,
+            Notices notices,
+            Awaited awaited,
+            InitiativeChoices choices,
+            Team team,
+            CurrentActor actor) {
         this.work = work;
         this.views = views;
         this.notices = notices;
@@ -48,7 +55,14 @@ class InboxPage {
     }
 
     @GetMapping("/inbox")
-    String inbox(@RequestParam(required = false) @Nullable String type, @RequestParam(required = false) @Nullable UUID initiative, @RequestParam(required = false) InboxFilter.@Nullable DueWithin due, @RequestParam(required = false) @Nullable String scope, @RequestParam(required = false) @Nullable String called, @RequestParam(required = false) @Nullable String after, Model model) {
+    String inbox(
+            @RequestParam(required = false) @Nullable String type,
+            @RequestParam(required = false) @Nullable UUID initiative,
+            @RequestParam(required = false) InboxFilter.@Nullable DueWithin due,
+            @RequestParam(required = false) @Nullable String scope,
+            @RequestParam(required = false) @Nullable String called,
+            @RequestParam(required = false) @Nullable String after,
+            Model model) {
         InboxFilter filter = work.filter(type, initiative, due, scope);
         InitiativeChoice choice = choices.seen(" AND " + InitiativeAccess.SEES_ANY, initiative, called);
         Optional<String> only = choice.withTheOnly("/inbox");
@@ -63,8 +77,14 @@ class InboxPage {
         model.addAttribute("types", work.types());
         model.addAttribute("periods", InboxFilter.DueWithin.values());
         model.addAttribute("views", saved);
-        model.addAttribute("view", saved.stream().filter(it -> it.query().equals(filter.query())).findFirst().orElse(null));
-        model.addAttribute("inTeam", team.fewOf(actor.person()).map(it -> !it.isEmpty()).orElse(true));
+        model.addAttribute(
+                "view",
+                saved.stream()
+                        .filter(it -> it.query().equals(filter.query()))
+                        .findFirst()
+                        .orElse(null));
+        model.addAttribute(
+                "inTeam", team.fewOf(actor.person()).map(it -> !it.isEmpty()).orElse(true));
         model.addAttribute("pending", work.page(filter, after, PageLimit.DEFAULT));
         model.addAttribute("notices", filtered ? List.of() : notices.mine(NOTICES));
         model.addAttribute("awaited", filtered ? List.of() : awaited.mine());

@@ -51,7 +51,8 @@ class TaskPages {
             HandleTask handle,
             CompleteTask complete,
             WhatFollows follows,
-            TaskBrowserForm browser, TaskConfirmations confirmations) {
+            TaskBrowserForm browser,
+            TaskConfirmations confirmations) {
         this.taskPage = taskPage;
         this.handle = handle;
         this.complete = complete;
@@ -193,7 +194,9 @@ class TaskPages {
     }
 
     private static @Nullable String subject(TaskPage.Shown shown) {
-        MyTasks.Named named = shown.task().project() == null ? shown.task().initiative() : shown.task().project();
+        MyTasks.Named named = shown.task().project() == null
+                ? shown.task().initiative()
+                : shown.task().project();
         return named == null ? null : named.name();
     }
 }

@@ -39,7 +39,12 @@ class TeamCommentPages {
     private final Commands commands;
     private final CurrentActor actor;
 
-    TeamCommentPages(TeamComments comments, Colleagues colleagues, InitiativeFrames frames, Commands commands, CurrentActor actor) {
+    TeamCommentPages(
+            TeamComments comments,
+            Colleagues colleagues,
+            InitiativeFrames frames,
+            Commands commands,
+            CurrentActor actor) {
         this.comments = comments;
         this.colleagues = colleagues;
         this.frames = frames;
@@ -61,24 +66,41 @@ class TeamCommentPages {
     }
 
     @GetMapping("/comments/{kind}/{id}")
-    String thread(@PathVariable String kind, @PathVariable String id, @RequestParam(required = false) @Nullable String after, Model model) {
+    String thread(
+            @PathVariable String kind,
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String after,
+            Model model) {
         CommentSubject subject = comments.subject(kind, id);
         model.addAttribute("subject", subject);
         model.addAttribute("initiative", frames.of(subject.initiative()));
         model.addAttribute("comments", comments.about(subject, after, PageLimit.DEFAULT));
         model.addAttribute("mayComment", commands.permits(AddComment.class, subject));
         model.addAttribute("maxLength", AddComment.MAX_LENGTH);
-        model.addAttribute("colleagues", colleagues.of(subject.initiative()).stream().filter(it -> !it.id().equals(actor.person())).toList());
+        model.addAttribute(
+                "colleagues",
+                colleagues.of(subject.initiative()).stream()
+                        .filter(it -> !it.id().equals(actor.person()))
+                        .toList());
         return "inbox/thread";
     }
 
     @PostMapping("/comments/{kind}/{id}")
-    String add(@PathVariable String kind, @PathVariable String id, @RequestParam(required = false) @Nullable String text,
-            @RequestParam(required = false) @Nullable List<String> mentions, HttpServletResponse response, Model model, RedirectAttributes flash) {
+    String add(
+            @PathVariable String kind,
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String text,
+            @RequestParam(required = false) @Nullable List<String> mentions,
+            HttpServletResponse response,
+            Model model,
+            RedirectAttributes flash) {
         var sent = new AddComment.TeamCommentInput(text, mentions);
         try {
-            TeamComment comment = commands.run(AddComment.class, Target.NONE.with("kind", kind).with("id", id), sent);
-            return new Redirect(comment.thread(), Map.of()).notice("comment.added", "good").send(flash);
+            TeamComment comment = commands.run(
+                    AddComment.class, Target.NONE.with("kind", kind).with("id", id), sent);
+            return new Redirect(comment.thread(), Map.of())
+                    .notice("comment.added", "good")
+                    .send(flash);
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             model.addAttribute("errors", invalid.errors());

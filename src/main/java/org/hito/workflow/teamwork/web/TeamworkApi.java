@@ -28,7 +28,9 @@ class TeamworkApi {
 
     @GetMapping("/api/todos")
     @Operation(summary = "List the open to-dos that you created, by due date")
-    PageOf<Todo> created(@RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+    PageOf<Todo> created(
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
         return todos.createdByMe(after, PageLimit.of(limit));
     }
 
@@ -40,19 +42,30 @@ class TeamworkApi {
 
     @GetMapping("/api/initiatives/{id}/todos")
     @Operation(summary = "List the open or the completed to-dos of an initiative, by due date")
-    PageOf<Todo> todos(@PathVariable String id, @RequestParam(defaultValue = "false") boolean done, @RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+    PageOf<Todo> todos(
+            @PathVariable String id,
+            @RequestParam(defaultValue = "false") boolean done,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
         return todos.of(Ids.ofInitiative(id), done, after, PageLimit.of(limit));
     }
 
     @GetMapping("/api/initiatives/{id}/comments")
     @Operation(summary = "List the comments of an initiative's team, the newest first")
-    PageOf<TeamComment> comments(@PathVariable String id, @RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+    PageOf<TeamComment> comments(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
         return comments.in(Ids.ofInitiative(id), after, PageLimit.of(limit));
     }
 
     @GetMapping("/api/comments/{kind}/{id}")
     @Operation(summary = "List the comments on a record, the newest first; kind is tasks, projects, actions or todos")
-    PageOf<TeamComment> thread(@PathVariable String kind, @PathVariable String id, @RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+    PageOf<TeamComment> thread(
+            @PathVariable String kind,
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
         return comments.about(comments.subject(kind, id), after, PageLimit.of(limit));
     }
 }

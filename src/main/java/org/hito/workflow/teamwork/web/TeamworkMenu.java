@@ -16,6 +16,7 @@ class TeamworkMenu {
 
     @Bean
     SectionPage commentsSectionPage() {
-        return SectionPage.of(InitiativeSection.HISTORY, 15, "comment.list", "/comments").when(SectionPage.Reader::seesWork);
+        return SectionPage.of(InitiativeSection.HISTORY, 15, "comment.list", "/comments")
+                .when(SectionPage.Reader::seesWork);
     }
 }

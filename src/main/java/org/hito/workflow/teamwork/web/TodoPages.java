@@ -28,7 +28,12 @@ class TodoPages {
     private final InitiativeFrames frames;
     private final Commands commands;
 
-    TodoPages(Todos todos, InitiativeAccess access, InitiativeChoices choices, InitiativeFrames frames, Commands commands) {
+    TodoPages(
+            Todos todos,
+            InitiativeAccess access,
+            InitiativeChoices choices,
+            InitiativeFrames frames,
+            Commands commands) {
         this.todos = todos;
         this.access = access;
         this.choices = choices;
@@ -38,16 +43,28 @@ class TodoPages {
 
     /** Lists the to-dos that the user created, and asks for the initiative of a new one. */
     @GetMapping("/todos")
-    String created(@RequestParam(required = false) @Nullable String called, @RequestParam(required = false) @Nullable String after, Model model) {
-        model.addAttribute("choice", choices.of(
-                InitiativeAccess.SEEN + " AND NOT :audit AND i.status NOT IN ('ON_HOLD', 'CLOSED')", access::bindAtWork, null, called));
+    String created(
+            @RequestParam(required = false) @Nullable String called,
+            @RequestParam(required = false) @Nullable String after,
+            Model model) {
+        model.addAttribute(
+                "choice",
+                choices.of(
+                        InitiativeAccess.SEEN + " AND NOT :audit AND i.status NOT IN ('ON_HOLD', 'CLOSED')",
+                        access::bindAtWork,
+                        null,
+                        called));
         model.addAttribute("todos", todos.createdByMe(after, PageLimit.DEFAULT));
         columns(ListExport.offer(model, "todos", next -> todos.createdByMe(next, PageLimit.MAX)));
         return "inbox/todos-created";
     }
 
     @GetMapping("/initiatives/{id}/todos")
-    String ofInitiative(@PathVariable String id, @RequestParam(defaultValue = "false") boolean done, @RequestParam(required = false) @Nullable String after, Model model) {
+    String ofInitiative(
+            @PathVariable String id,
+            @RequestParam(defaultValue = "false") boolean done,
+            @RequestParam(required = false) @Nullable String after,
+            Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
         model.addAttribute("todos", todos.of(initiative.id(), done, after, PageLimit.DEFAULT));
         model.addAttribute("done", done);

@@ -28,7 +28,8 @@ class BallotInWordsTest {
     private final VoteOnMilestoneHandler votes = new VoteOnMilestoneHandler(
             mock(CastBallot.class),
             MINUTES::equals,
-            List.of(item -> item.equals(REPORT) ? Map.of(Vote.REJECT, "Rechazar: la iniciativa inicia su cierre") : Map.of()),
+            List.of(item ->
+                    item.equals(REPORT) ? Map.of(Vote.REJECT, "Rechazar: la iniciativa inicia su cierre") : Map.of()),
             mock(CommunityCalendar.class));
 
     @Test

@@ -102,7 +102,10 @@ class CloseInOrderTest {
                 .contains("Continúa a cargo de " + LIBRARY)
                 .doesNotContain("Por confirmar", "En plazo");
         assertThat(page(path + "/funding", stage))
-                .contains("Saldo sin ejecutar", "Devuelto al aportante; responsable: " + LIBRARY, "Continúa a cargo de " + LIBRARY);
+                .contains(
+                        "Saldo sin ejecutar",
+                        "Devuelto al aportante; responsable: " + LIBRARY,
+                        "Continúa a cargo de " + LIBRARY);
         assertThat(page(path, stage)).contains("La dirigió").doesNotContain("Falta verificar", "en proceso de cierre");
         assertThat(page(path + "/agreement", stage)).contains("No se redactó un acuerdo");
         assertThat(participants(stage)).isEqualTo(actors);
