@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.hito.audit.History;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
@@ -16,8 +15,6 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeList;
-import org.hito.initiative.Team;
-import org.hito.initiative.TeamRole;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -73,7 +70,6 @@ public class StartPage {
      * @param awaited what waits and is no task
      * @param mine initiatives to whose team the reader belongs, the latest first
      * @param others how many more of them there are
-     * @param directed those of them that the reader directs
      * @param decided what councils decided about these initiatives in the last days
      * @param before what is or was before the reader's bodies, for those who belong to no team
      */
@@ -85,7 +81,6 @@ public class StartPage {
             List<Deadline> deadlines,
             List<InitiativeList.Row> mine,
             int others,
-            Set<UUID> directed,
             List<Round> decided,
             List<InitiativeList.Row> before,
             @Nullable List<Vote> votes,
@@ -104,7 +99,6 @@ public class StartPage {
     private final Notices notices;
     private final Awaited awaited;
     private final InitiativeList initiatives;
-    private final Team team;
     private final InitiativeAccess access;
     private final RoundList rounds;
     private final ProjectAccess projectAccess;
@@ -122,7 +116,6 @@ public class StartPage {
             Notices notices,
             Awaited awaited,
             InitiativeList initiatives,
-            Team team,
             InitiativeAccess access,
             RoundList rounds,
             ProjectAccess projectAccess,
@@ -138,7 +131,6 @@ public class StartPage {
         this.notices = notices;
         this.awaited = awaited;
         this.initiatives = initiatives;
-        this.team = team;
         this.access = access;
         this.rounds = rounds;
         this.projectAccess = projectAccess;
@@ -165,7 +157,6 @@ public class StartPage {
                         new Deadlines.Filter(null, null, calendar.today().plusDays(DAYS_AHEAD)), null, LINES),
                 mine,
                 mine.size() < LINES ? 0 : initiatives.countOfMine(PageLimit.MAX) - LINES,
-                directed(person, mine),
                 mine.isEmpty()
                         ? List.of()
                         : rounds.decidedInMine(clock.instant().minus(NEWS), DECIDED),
@@ -174,16 +165,6 @@ public class StartPage {
                 groups(),
                 audits ? audit() : null,
                 person.has(Role.ADMINISTRATOR) || audits ? new AdminDesk(trailOpen()) : null);
-    }
-
-    private Set<UUID> directed(PersonView person, List<InitiativeList.Row> mine) {
-        return team
-                .membershipsOf(
-                        person.id(), mine.stream().map(InitiativeList.Row::id).toList())
-                .stream()
-                .filter(it -> it.role() == TeamRole.DIRECTOR)
-                .map(Team.Member::initiative)
-                .collect(Collectors.toSet());
     }
 
     private @Nullable List<Vote> votes(PersonView person) {
