@@ -40,12 +40,17 @@ final class EnglishOfRegion {
         Map<String, String> before = new EnglishOfRegion(standard).spanish;
         Map<String, String> texts = new HashMap<>();
         new EnglishOfRegion(region).spanish.forEach((key, text) -> {
-            if (!Objects.equals(text, before.get(key))) {
+            if (!Objects.equals(text, before.get(key)) && !ReleasedTexts.contains(key, text)) {
                 texts.put(key, "");
             }
         });
         texts.putAll(given(region));
         return texts;
+    }
+
+    /** The Spanish texts of models and forms, by key. */
+    static Map<String, String> spanish(SortedMap<String, byte[]> files) {
+        return new EnglishOfRegion(files).spanish;
     }
 
     static Map<String, String> given(SortedMap<String, byte[]> region) {

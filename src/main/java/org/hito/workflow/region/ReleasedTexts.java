@@ -1,0 +1,39 @@
+package org.hito.workflow.region;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.hito.platform.Sha256;
+import org.springframework.core.io.ClassPathResource;
+
+/** Recognises the Spanish texts of released models and forms, so that a regional copy keeps its English after Hito rewords them. */
+final class ReleasedTexts {
+
+    static final String FILE = "region/released-texts.txt";
+
+    private static final int LENGTH = 10;
+    private static final Set<String> FINGERPRINTS = read();
+
+    private ReleasedTexts() {}
+
+    static boolean contains(String key, String text) {
+        return FINGERPRINTS.contains(fingerprint(key, text));
+    }
+
+    static String fingerprint(String key, String text) {
+        return Sha256.hex(key + "=" + text).substring(0, LENGTH);
+    }
+
+    private static Set<String> read() {
+        try {
+            return new ClassPathResource(FILE)
+                    .getContentAsString(StandardCharsets.UTF_8)
+                    .lines()
+                    .collect(Collectors.toSet());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
