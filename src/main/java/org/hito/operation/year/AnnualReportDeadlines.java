@@ -36,7 +36,7 @@ class AnnualReportDeadlines implements DeadlineSource {
                 SELECT y.id, due.day, y.year::text AS title, y.initiative, '/initiatives/' || y.initiative || '/years/' || y.year AS path,
                   y.first_quarter + y.reported > 4 AS has_task
                 FROM unnest(:reportYears::int[], :reportDays::date[]) AS due (year, day)
-                JOIN operation_year y ON y.year = due.year AND y.status = 'APPROVED'
+                CROSS JOIN LATERAL (SELECT * FROM operation_year WHERE year = due.year AND status = 'APPROVED' OFFSET 0) y
                 """;
     }
 

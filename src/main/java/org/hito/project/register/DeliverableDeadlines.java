@@ -29,11 +29,12 @@ class DeliverableDeadlines implements DeadlineSource {
 
     @Override
     public String rows() {
+        // IS TRUE makes PostgreSQL hash the running projects once, instead of loading the project of every row.
         return """
                 SELECT md5(w.project::text || w.position::text)::uuid AS id, w.due_on AS day, w.deliverable || ' · ' || p.name AS title,
                   p.initiative, '/projects/' || p.id AS path, p.working_group
                 FROM project_deliverable w JOIN project p ON p.id = w.project
-                WHERE w.status = 'IN_PROGRESS' AND p.status = 'ACTIVE' AND p.gate = 'G3'
+                WHERE w.status = 'IN_PROGRESS' AND (w.project IN (SELECT id FROM project WHERE status = 'ACTIVE' AND gate = 'G3')) IS TRUE
                 """;
     }
 

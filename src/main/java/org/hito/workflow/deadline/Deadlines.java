@@ -37,6 +37,12 @@ public class Deadlines {
             "SELECT found.* FROM unnest(:firsts::date[], :lasts::date[]) AS span (first, last) CROSS JOIN LATERAL (%s) found"
                     .formatted(EARLIEST);
 
+    /** OFFSET sorts the rows before their permissions are checked, so the checks stop when the span is full. */
+    private static final String OF_SPAN =
+            "SELECT * FROM (%s) d WHERE day BETWEEN span.first AND span.last ORDER BY day, id OFFSET 0";
+
+    private static final String UNTIL = "SELECT * FROM (%s) d WHERE day <= :until";
+
     /** Null components do not restrict the list. */
     public record Filter(@Nullable String kind, @Nullable UUID initiative, @Nullable LocalDate until) {}
 
@@ -74,6 +80,7 @@ public class Deadlines {
                         chosen,
                         it -> select(
                                 it,
+                                it.rows(),
                                 "true",
                                 "(" + it.owners() + ")" + conditions + (it.expires() ? " AND d.day >= :today" : "")),
                         limit)
@@ -87,8 +94,7 @@ public class Deadlines {
 
     /** The first {@code limit} readable deadlines of each span of days. Both ends of a span are included. */
     public List<Deadline> within(List<LocalDate> firsts, List<LocalDate> lasts, int limit) {
-        return readable(statement(
-                        IN_SPANS, sources, it -> selectReadable(it, "d.day BETWEEN span.first AND span.last"), limit)
+        return readable(statement(IN_SPANS, sources, it -> selectReadable(it, OF_SPAN), limit)
                 .param("firsts", firsts.stream().map(LocalDate::toString).toArray(String[]::new))
                 .param("lasts", lasts.stream().map(LocalDate::toString).toArray(String[]::new)));
     }
@@ -97,7 +103,7 @@ public class Deadlines {
     public List<Deadline> overdue(LocalDate until, int limit) {
         List<DeadlineSource> chosen =
                 sources.stream().filter(it -> !it.expires()).toList();
-        return readable(statement(EARLIEST, chosen, it -> selectReadable(it, "d.day <= :until"), limit)
+        return readable(statement(EARLIEST, chosen, it -> selectReadable(it, UNTIL), limit)
                 .param("until", until));
     }
 
@@ -106,12 +112,11 @@ public class Deadlines {
     }
 
     private static String selectReadable(DeadlineSource source, String days) {
-        return select(source, source.owners(), "(" + source.readers() + ") AND " + days);
+        return select(source, days.formatted(source.rows()), source.owners(), "(" + source.readers() + ")");
     }
 
-    private static String select(DeadlineSource source, String mine, String where) {
-        return OF_SOURCE.formatted(
-                source.kind(), mine, source.expires() ? "false" : "d.day < :today", source.rows(), where);
+    private static String select(DeadlineSource source, String rows, String mine, String where) {
+        return OF_SOURCE.formatted(source.kind(), mine, source.expires() ? "false" : "d.day < :today", rows, where);
     }
 
     private StatementSpec statement(
