@@ -67,7 +67,8 @@ class SameFiguresTest {
         for (JsonNode row : portfolio) {
             String id = row.at("/initiative/id").asString();
             String name = row.at("/initiative/name").asString();
-            String reference = row.at("/initiative/reference").asString();
+            String reference =
+                    get(reader, "/api/initiatives/" + id).required("reference").asString();
             JsonNode status = get(reader, "/api/initiatives/" + id + "/status");
             String overall = status.path("overall").asString();
             String overview = page(reader, "/initiatives/" + id);

@@ -110,7 +110,7 @@ class DirectionTest {
                 .isEmpty();
         creation.work(new Stage(other, stage.initiative(), stage.client()));
         assertThat(waiting(other)).isNotEmpty();
-        String led = "Dirige " + named(other) + ", por " + named(stage.director()) + ", hasta el ";
+        String led = "Dirige " + named(other) + ", en reemplazo de " + named(stage.director()) + ", hasta el ";
         assertThat(page(stage.director(), "")).contains(led);
         assertThat(seen(stage.director(), "/initiatives")).contains(led);
         assertThat(seen(stage.director(), "/")).contains(led);

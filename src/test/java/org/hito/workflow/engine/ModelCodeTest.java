@@ -91,6 +91,11 @@ class ModelCodeTest {
             "results/record-measurement",
             "creation/name-director",
             "project/propose-project",
+            "operation/add-action",
+            "operation/add-todo",
+            "operation/edit-todo",
+            "results/record-initiative-measurement",
+            "project/record-initiative-expense",
             "project/record-spending",
             "project/form-working-group");
 
