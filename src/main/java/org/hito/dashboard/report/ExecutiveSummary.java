@@ -61,6 +61,18 @@ public record ExecutiveSummary(List<Cockpit.Line> lines, List<PendingDecision> p
         return List.copyOf(totals.values());
     }
 
+    /** By currency, the pledges that cover no need. They explain why the total gap exceeds the need less the pledges. */
+    public Map<String, BigDecimal> surpluses() {
+        Map<String, BigDecimal> surpluses = new TreeMap<>();
+        for (Money total : totals()) {
+            if (total.needed() != null) {
+                surpluses.put(total.currency(), total.pledged().add(total.gap()).subtract(total.needed()));
+            }
+        }
+        surpluses.values().removeIf(it -> it.signum() == 0);
+        return surpluses;
+    }
+
     /** The initiatives with the lowest coverage of their need. */
     public List<FundingBar> bars() {
         List<FundingBar> bars = new ArrayList<>();

@@ -127,11 +127,14 @@ public class ReportPaper {
 
     private Table totals(ExecutiveSummary summary) {
         List<List<Object>> totals = ReportRows.money(summary.totals());
+        String surpluses = summary.surpluses().entrySet().stream()
+                .map(it -> " " + text.get("report.totals.surplus", text.format(it.getValue()), it.getKey()))
+                .collect(Collectors.joining());
         return table(
                 "report.totals",
                 ReportSection.MONEY.columns(),
                 totals,
-                text.get(totals.isEmpty() ? "report.totals.none" : "report.totals.note"));
+                text.get(totals.isEmpty() ? "report.totals.none" : "report.totals.note") + surpluses);
     }
 
     private Table pending(ExecutiveSummary summary) {
