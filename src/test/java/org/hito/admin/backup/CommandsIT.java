@@ -39,7 +39,7 @@ class CommandsIT {
 
         assertThat(typed("backup", "backups")).contains("There are no data in");
         assertThat(status).isOne();
-        assertThat(typed("restore", "moved.zip")).contains("are verified", "Unknown field");
+        assertThat(typed("restore", "moved.zip")).contains("are verified", "is not known here");
         assertThat(status).isZero();
         assertThat(typed("restore", "moved.zip")).contains("is not empty", "--replace");
         assertThat(status).isOne();
