@@ -63,6 +63,12 @@ class ProofAmongCheckpointsTest {
             checkpoints.make();
             another.checkpoint();
         }
+        // When a full checkpoint is due depends on the streams that other tests left. The next one is partial again.
+        if (!Files.readString(lastCheckpoint()).contains("whole")) {
+            scene.registered();
+            checkpoints.make();
+            another.checkpoint();
+        }
 
         UnpackedProof decision = fits(scene.chair(stage), round);
         assertThat(decision.files().stream().filter(it -> it.startsWith("checkpoints/")))
@@ -73,7 +79,7 @@ class ProofAmongCheckpointsTest {
         assertThat(all.says()).contains("Coincide / Fits: " + kept);
         assertThat(all.exit()).isZero();
 
-        Path last = checkpoints().get(checkpoints().size() - 1);
+        Path last = lastCheckpoint();
         Verdict one = decision.verify(last.toString());
         assertThat(Files.readString(last)).doesNotContain(stage.initiative().toString());
         assertThat(one.says())
@@ -89,6 +95,10 @@ class ProofAmongCheckpointsTest {
         assertThat(verdict.says()).contains("Everything fits");
         assertThat(verdict.exit()).isZero();
         return unpacked;
+    }
+
+    private Path lastCheckpoint() throws IOException {
+        return checkpoints().get(checkpoints().size() - 1);
     }
 
     private List<Path> checkpoints() throws IOException {
