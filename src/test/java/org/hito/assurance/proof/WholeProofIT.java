@@ -122,7 +122,7 @@ class WholeProofIT {
         assertThat(proof.text("index.html"))
                 .as("files of one name say of what they are, by whom and of which day")
                 .containsPattern(
-                        ">Cumplimiento de la condición.pdf</a> <small>[^<]*</small> <small>\\d+ \\w+ \\d{4}: Catalina Arango Mesa mostró");
+                        ">Cumplimiento de la condición.pdf</a> <small>[^<]*</small> <small>\\d+ \\w+ \\d{4}: Catalina Arango Mesa presentó");
 
         for (String table : List.of("operation_paper", "project_sheet")) {
             String paper = "papers/"
