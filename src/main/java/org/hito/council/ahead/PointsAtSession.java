@@ -1,9 +1,20 @@
 package org.hito.council.ahead;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.council.round.AtSession;
+import org.hito.council.round.Room;
+import org.hito.council.session.Office;
+import org.hito.council.session.OfficerTerm;
+import org.hito.council.session.Officers;
 import org.hito.council.session.SessionAccess;
+import org.hito.platform.ReadOnce;
+import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -57,6 +68,30 @@ class PointsAtSession implements AtSession {
                 .query(UUID.class)
                 .optional();
     }
+
+    @Override
+    public Optional<Room> room(UUID round) {
+        List<SeatInRoom> seats = ReadOnce.read(new RoomOf(round), () -> jdbc.sql(
+                        """
+                        SELECT m.officers, s.seat, CASE WHEN s.gone IS NULL THEN s.person END AS person
+                        FROM council_session_point p JOIN council_session m ON m.id = p.session
+                        JOIN council_session_seat s ON s.session = m.id
+                        WHERE p.round = ? AND m.officers <> '[]'
+                        """)
+                .param(round)
+                .query(Rows.of(SeatInRoom.class))
+                .list());
+        Map<UUID, UUID> sitting = seats.stream()
+                .filter(it -> it.person() != null)
+                .collect(Collectors.toMap(SeatInRoom::seat, it -> Objects.requireNonNull(it.person())));
+        return seats.stream()
+                .findFirst()
+                .map(it -> new Room(new Officers(it.officers()).current(Office.CHAIR).orElse(null), sitting));
+    }
+
+    private record RoomOf(UUID round) {}
+
+    private record SeatInRoom(List<OfficerTerm> officers, UUID seat, @Nullable UUID person) {}
 
     @Override
     public boolean hasHands(UUID round) {

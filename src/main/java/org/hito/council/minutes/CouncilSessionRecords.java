@@ -106,6 +106,9 @@ class CouncilSessionRecords implements RecordDeclaration {
                         "council.session-closed",
                         "council.session-convened",
                         "council.session-joined",
+"council.session-chair-named",
+"council.session-secretary-named",
+"council.session-office-ended",
                         "council.session-left",
                         "council.session-moved",
                         "council.session-opened",
@@ -294,6 +297,12 @@ class CouncilSessionRecords implements RecordDeclaration {
                                           JOIN council_round r ON r.id = p.round JOIN council_item i ON i.id = r.item WHERE h.option IS NULL
                                         """))
                         .since("vote"),
+                kind(
+                                Set.of("council.session-chair-named", "council.session-secretary-named", "council.session-office-ended"),
+                                List.of("officers"),
+                                Match.COPY,
+                                "officers AS \"officers:json\"")
+                        .since("officers"),
                 moment(Set.of(OPENED), "startedAt", "started"),
                 moment(Set.of(CLOSED, CANCELLED), "endedAt", "ended"));
     }

@@ -18,6 +18,9 @@ public interface AtSession {
     /** The session that votes on that round, or on whose agenda its item waits. */
     Optional<UUID> of(UUID round, UUID item);
 
+    /** Who is at the session of that round. Empty if no session with recorded officers voted on it. */
+    Optional<Room> room(UUID round);
+
     /** Hands were shown in that round; who showed one may object until it is counted. */
     boolean hasHands(UUID round);
 

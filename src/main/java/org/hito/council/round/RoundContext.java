@@ -15,10 +15,10 @@ public record RoundContext(Round round, RoundStanding reader) {
         return round.seated(reader.person());
     }
 
-    /** The user chaired the body when the round opened. */
+    /** The user chairs the body or, at a session, presides over it. */
     Permission asChair() {
         return Permission.granted()
-                .unless(!round.isChairedBy(reader.person()), () -> new NotAllowed("problem.not-the-chair"));
+                .unless(!reader.presides(round), () -> new NotAllowed("problem.not-the-chair"));
     }
 
     /** The user chairs the body today, which is what counts once the round is over. */

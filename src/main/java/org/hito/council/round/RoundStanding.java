@@ -1,9 +1,12 @@
 package org.hito.council.round;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.hito.council.item.Successions;
@@ -22,6 +25,8 @@ public final class RoundStanding {
     private final SingletonSupplier<Map<UUID, InitiativeStatus>> initiatives;
     private final SingletonSupplier<Successions.Links> successions;
     private final Predicate<Round> audited;
+    private final Function<UUID, Optional<Room>> roomOfRound;
+    private final Map<UUID, Optional<Room>> rooms = new HashMap<>();
 
     /**
      * @param chaired bodies that the person chairs today
@@ -37,7 +42,9 @@ public final class RoundStanding {
             Supplier<Set<UUID>> recused,
             Supplier<Map<UUID, InitiativeStatus>> initiatives,
             Supplier<Successions.Links> successions,
-            Predicate<Round> audited) {
+            Predicate<Round> audited,
+            Function<UUID, Optional<Room>> roomOfRound) {
+        this.roomOfRound = roomOfRound;
         this.person = person;
         this.now = now;
         this.chaired = SingletonSupplier.of(chaired);
@@ -81,6 +88,20 @@ public final class RoundStanding {
         return Permission.granted()
                 .unless(!chairs, () -> new NotAllowed("problem.not-the-chair"))
                 .unless(chairs && isRecused(round), () -> new NotAllowed("problem.recused"));
+    }
+
+    /** Who is in the room, while a session is voting on the round. */
+    Optional<Room> room(Round round) {
+        return round.open() && round.call().inSession()
+                ? rooms.computeIfAbsent(round.id(), roomOfRound)
+                : Optional.empty();
+    }
+
+    /** Whether the person presides over the vote and is not recused from it. */
+    boolean presides(Round round) {
+        return room(round)
+                .map(it -> person.equals(it.chair()) && round.seated(person).isGranted())
+                .orElseGet(() -> round.isChairedBy(person));
     }
 
     /** Votes rest while the initiative is on hold, and end with it. */

@@ -24,18 +24,20 @@ public class RoundStandings implements SubjectLoader<RoundContext> {
     private final Initiatives initiatives;
     private final CurrentActor currentActor;
     private final Clock clock;
+    private final AtSession session;
 
     RoundStandings(
             RoundAccess access,
             Successions successions,
             Initiatives initiatives,
             CurrentActor currentActor,
-            Clock clock) {
+            Clock clock, AtSession session) {
         this.access = access;
         this.successions = successions;
         this.initiatives = initiatives;
         this.currentActor = currentActor;
         this.clock = clock;
+        this.session = session;
     }
 
     /** For one that is about to change, with its row locked. */
@@ -59,7 +61,8 @@ public class RoundStandings implements SubjectLoader<RoundContext> {
                         .filter(Objects::nonNull)
                         .collect(Collectors.toSet())),
                 () -> successions.of(items),
-                access::audits);
+                access::audits,
+                session::room);
     }
 
     @Override

@@ -72,7 +72,7 @@ public class RuleOnRecusal
     public Permission permission(ClaimOnRound subject) {
         RoundContext context = subject.context();
         Optional<Claimed> forAnother = subject.find()
-                .filter(it -> !Rulers.on(context.round(), it.seat(), it.claim().claimedBy())
+                .filter(it -> !Rulers.on(context, it.seat(), it.claim().claimedBy())
                         .equals(Optional.of(context.reader().person())));
         return Permission.granted()
                 .unless(forAnother.isPresent(), () -> new NotAllowed("problem.not-the-one-who-rules"));

@@ -8,7 +8,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.platform.NotFound;
+import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +41,11 @@ public record Session(
         List<SessionSeat> seats,
         List<AgendaPoint> agenda,
         List<SessionRemark> remarks,
-        int revision) {
+        int revision,
+        Officers officers) {
+
+    /** Earlier than this before its scheduled time, a session begins only with everybody present. */
+    private static final Duration EARLY_START = Duration.ofMinutes(30);
 
     /** What comes next, as the gateway of the process reads it. */
     public enum Next {
@@ -52,6 +58,31 @@ public record Session(
         seats = List.copyOf(seats);
         agenda = List.copyOf(agenda);
         remarks = List.copyOf(remarks);
+    }
+
+    /** A session without recorded officers. */
+    public Session(
+        UUID id,
+        UUID body,
+        UUID secretary,
+        SessionMode mode,
+        String place,
+        String notice,
+        boolean secondCall,
+        UUID convenedBy,
+        Instant convenedAt,
+        Instant planned,
+        int minutes,
+        SessionStatus status,
+        @Nullable Instant started,
+        @Nullable Instant ended,
+        @Nullable UUID endedBy,
+        @Nullable String grounds,
+        List<SessionSeat> seats,
+        List<AgendaPoint> agenda,
+        List<SessionRemark> remarks,
+        int revision) {
+        this(id, body, secretary, mode, place, notice, secondCall, convenedBy, convenedAt, planned, minutes, status, started, ended, endedBy, grounds, seats, agenda, remarks, revision, Officers.NONE);
     }
 
     /** As its record tells it: points are numbered in the order of the agenda. */
@@ -76,7 +107,8 @@ public record Session(
                 seats,
                 agenda.stream().map(AgendaPoint::told).toList(),
                 remarks,
-                revision);
+                revision,
+                officers);
     }
 
     public Instant until() {
@@ -119,5 +151,36 @@ public record Session(
     /** The seat that this person holds or stands in for at the session. */
     public Optional<SessionSeat> seatFor(UUID person) {
         return seats.stream().filter(it -> it.isOf(person)).findFirst();
+    }
+
+    public boolean isEarly(Instant now) {
+        return now.isBefore(planned.minus(EARLY_START));
+    }
+
+    /** The acting secretary, or else the one named in the invitation. */
+    public UUID currentSecretary() {
+        return officers.current(Office.SECRETARY).orElse(secretary);
+    }
+
+    /** The last person who presided. Empty if nobody did, or if no officers were recorded. */
+    public Optional<UUID> chairSigner() {
+        return officers.of(Office.CHAIR).stream().map(OfficerTerm::person).reduce((first, last) -> last);
+    }
+
+    /** The last secretary who does not sign as chair. */
+    public UUID secretarySigner() {
+        return officers.of(Office.SECRETARY).stream()
+                .map(OfficerTerm::person)
+                .filter(it -> !chairSigner().equals(Optional.of(it)))
+                .reduce(secretary, (first, last) -> last);
+    }
+
+    /** The audience of the tasks of an open session. While nobody presides, it includes the body's chair. */
+    public List<String> taskAudience() {
+        return Stream.of(
+                officers.current(Office.CHAIR)
+                        .map(it -> Notices.key("owner", it))
+                        .orElse(Notices.key("chair", body)),
+                Notices.key("owner", currentSecretary())).distinct().toList();
     }
 }

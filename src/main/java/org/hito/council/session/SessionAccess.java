@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.audit.record.SearchScope;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
@@ -84,13 +85,17 @@ public class SessionAccess {
     /** What the acting person is to the session now. */
     public SessionStanding standing(Session session) {
         UUID person = currentActor.person();
-        boolean keeps = session.secretary().equals(person);
-        boolean chairs = chairs(session.body());
+        boolean regularChair = chairs(session.body());
+        boolean regularSecretary = session.secretary().equals(person) && takesMinutes(people.current(), session);
+        Officers serving = session.started() == null ? Officers.NONE : session.officers();
+        boolean keeps = serving.current(Office.SECRETARY).map(person::equals).orElse(regularSecretary);
+        boolean chairs = serving.current(Office.CHAIR).map(person::equals).orElse(regularChair);
         boolean runs = (keeps || chairs) && session.status().ahead();
         return new SessionStanding(
                 person,
                 chairs,
                 keeps,
+                regularChair || regularSecretary || session.officers().include(person),
                 runs
                         ? initiatives.statuses(session.agenda().stream()
                                 .map(AgendaPoint::initiative)
@@ -147,6 +152,18 @@ public class SessionAccess {
         return table.keptBy(person);
     }
 
+    /** The secretaries of the initiatives that the body decides on. */
+    Stream<UUID> ownSecretaries(UUID body) {
+        return table.secretariesOf(body).stream();
+    }
+
+    /** Whether a person without a seat can be the secretary. In an advisory council, the one who was named needs no role. */
+    boolean takesMinutes(PersonView person, Session session) {
+        return person.has(Role.SECRETARY)
+                || (session.secretary().equals(person.id())
+                        && bodies.get(session.body()).kind() == BodyKind.ADVISORY_COUNCIL);
+    }
+
     private boolean isSecretaryOf(PersonView person, UUID body) {
         return person.has(Role.SECRETARY) && keptBy(person.id()).contains(body);
     }
@@ -164,6 +181,7 @@ public class SessionAccess {
         return person.has(Role.AUDITOR)
                 || session.secretary().equals(id)
                 || session.seatFor(id).isPresent()
+                || (session.started() != null && session.officers().include(id))
                 || access.bodiesOf(id).contains(session.body())
                 || isSecretaryOf(person, session.body());
     }

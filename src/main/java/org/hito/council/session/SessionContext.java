@@ -20,6 +20,11 @@ public record SessionContext(Session session, SessionStanding standing) {
         return Permission.granted().unless(!standing.runs(), () -> new NotAllowed("problem.not-running-the-session"));
     }
 
+    /** The regular officers keep this permission while others act for them, so that they can record their return. */
+    public Permission attendanceTaker() {
+        return standing.responsible() ? Permission.granted() : organiser();
+    }
+
     Permission statusIn(SessionStatus... allowed) {
         return Permission.granted()
                 .unless(

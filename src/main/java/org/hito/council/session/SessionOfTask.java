@@ -2,12 +2,16 @@ package org.hito.council.session;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
 /** The session of a task, for whoever has the task. */
 @Component
 public class SessionOfTask {
+
+    /** The tasks that belong to whoever presides and takes the minutes. */
+    public static final Set<String> OFFICER_TASKS = Set.of("UserTask_OpenSessionItem", "UserTask_CloseSession");
 
     private final SessionTable table;
 

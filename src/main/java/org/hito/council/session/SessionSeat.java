@@ -1,6 +1,7 @@
 package org.hito.council.session;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -28,6 +29,11 @@ public record SessionSeat(
         @Nullable Instant arrived,
         @Nullable Instant gone,
         List<Stay> stays) {
+
+    /** The chair's seat first, then the others in their order. */
+    public static final Comparator<SessionSeat> PRECEDENCE = Comparator.comparing(
+                    (SessionSeat seat) -> seat.position() != Position.CHAIR)
+            .thenComparing(SessionSeat::ordinal);
 
     /** Nobody has come yet. */
     static SessionSeat expected(Seat seat, @Nullable UUID substitute) {
@@ -81,7 +87,7 @@ public record SessionSeat(
                 who,
                 arrived == null ? at : arrived,
                 null,
-                Stream.concat(before.stream(), Stream.of(new Stay(next, who, at, null)))
+                Stream.concat(before.stream(), Stream.of(new Stay(next, who, at, null, next == AttendanceMode.SUBSTITUTE ? holder : null)))
                         .toList());
     }
 

@@ -27,6 +27,7 @@ class SessionTable {
     private static final Rows<SessionSeat> SEAT = Rows.of(SessionSeat.class);
     private static final Rows<ShownHand> HAND = Rows.of(ShownHand.class);
     private static final Rows<SessionRemark> REMARK = Rows.of(SessionRemark.class);
+    private static final Rows<Officers> OFFICERS = Rows.of(Officers.class);
 
     private final JdbcClient jdbc;
 
@@ -66,13 +67,25 @@ class SessionTable {
 
     private record KeptBy(UUID person) {}
 
+    List<UUID> secretariesOf(UUID body) {
+        return jdbc.sql(
+                        """
+                        SELECT DISTINCT t.person FROM initiative_view i
+                        JOIN hito_past.team_today t ON t.initiative = i.id AND t.role = 'SECRETARY'
+                        WHERE i.body = ? ORDER BY t.person
+                        """)
+                .param(body)
+                .query(UUID.class)
+                .list();
+    }
+
     List<Session> all(List<UUID> ids) {
         if (ids.isEmpty()) {
             return List.of();
         }
         UUID[] wanted = ids.toArray(UUID[]::new);
         Parts parts = new Parts(seats(wanted), agenda(wanted, hands(wanted)), remarks(wanted));
-        return jdbc.sql("SELECT * FROM council_session WHERE id = ANY (?) ORDER BY planned DESC, id DESC")
+        return jdbc.sql("SELECT *, officers AS terms FROM council_session WHERE id = ANY (?) ORDER BY planned DESC, id DESC")
                 .param(wanted)
                 .query((row, n) -> session(row, parts))
                 .list();
@@ -108,7 +121,8 @@ class SessionTable {
                 parts.seats().getOrDefault(id, List.of()),
                 parts.agenda().getOrDefault(id, List.of()),
                 parts.remarks().getOrDefault(id, List.of()),
-                row.getInt("revision"));
+                row.getInt("revision"),
+                OFFICERS.mapRow(row, 0));
     }
 
     private Map<UUID, List<SessionSeat>> seats(UUID[] sessions) {

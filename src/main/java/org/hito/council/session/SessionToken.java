@@ -1,6 +1,7 @@
 package org.hito.council.session;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.workflow.engine.Processes;
@@ -39,6 +40,13 @@ class SessionToken {
     /** A point was opened or left out. */
     void pointTaken(UUID session) {
         tasks.completeElsewhere(session.toString(), "UserTask_OpenSessionItem", facts(session));
+    }
+
+    void officersChanged(UUID session) {
+        List<String> audience = table.get(session).taskAudience();
+        tasks.openAt(PROCESS, SessionOfTask.OFFICER_TASKS).stream()
+                .filter(it -> it.businessKey().equals(session.toString()))
+                .forEach(it -> tasks.address(it, audience));
     }
 
     void itemSettled(UUID session) {

@@ -60,6 +60,24 @@ class SessionTrail {
                 .changed("mode", before.now().name(), after.now().name()));
     }
 
+    void officeChanged(Session session, Office office, Officers officers) {
+        UUID person = officers.current(office).orElse(null);
+        String event = office == Office.CHAIR ? "council.session-chair-named" : "council.session-secretary-named";
+        trail.record(of(session, person == null ? "council.session-office-ended" : event)
+                .with("person", text(person == null ? session.officers().current(office).orElse(null) : person))
+                .with("officers", officers.terms().stream().map(SessionTrail::term).toList()));
+    }
+
+    private static Map<String, @Nullable Object> term(OfficerTerm term) {
+        Map<String, @Nullable Object> values = new LinkedHashMap<>();
+        values.put("office", term.office().name());
+        values.put("person", term.person().toString());
+        values.put("acting", term.acting());
+        values.put("from", term.from().toString());
+        values.put("until", text(term.until()));
+        return values;
+    }
+
     private static String event(SessionSeat after) {
         return switch (after.now()) {
             case IN_PERSON, REMOTE -> "council.session-joined";

@@ -81,6 +81,10 @@ class SessionWriter {
                 number);
     }
 
+    void officers(UUID session, Officers officers) {
+        jdbc.update("UPDATE council_session SET officers = ? WHERE id = ?", officers.json(), session);
+    }
+
     void revised(UUID session) {
         jdbc.update("UPDATE council_session SET revision = revision + 1 WHERE id = ?", session);
     }

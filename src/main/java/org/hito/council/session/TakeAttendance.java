@@ -11,7 +11,6 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
 import org.hito.council.body.Seat;
 import org.hito.council.round.NoteAttendance;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.web.Moments;
@@ -21,7 +20,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /**
  * The secretary or the chair notes who is there. The first time begins the session; later on it notes who comes and goes, also
- * for the point that is open. Before its day a session begins only with all of its seats, who then need no notice.
+ * for the point that is open. More than half an hour early, a session begins only with everybody present.
  */
 @Component
 public class TakeAttendance {
@@ -32,7 +31,7 @@ public class TakeAttendance {
     private final SessionTrail trail;
     private final Bodies bodies;
     private final NoteAttendance noteAttendance;
-    private final CommunityCalendar calendar;
+    private final SessionOfficers officers;
     private final Moments moments;
     private final Clock clock;
 
@@ -43,7 +42,7 @@ public class TakeAttendance {
             SessionTrail trail,
             Bodies bodies,
             NoteAttendance noteAttendance,
-            CommunityCalendar calendar,
+            SessionOfficers officers,
             Moments moments,
             Clock clock) {
         this.access = access;
@@ -52,13 +51,13 @@ public class TakeAttendance {
         this.trail = trail;
         this.bodies = bodies;
         this.noteAttendance = noteAttendance;
-        this.calendar = calendar;
+        this.officers = officers;
         this.moments = moments;
         this.clock = clock;
     }
 
     public Permission permission(SessionContext context) {
-        return context.organiser().and(context.notEnded());
+        return context.attendanceTaker().and(context.notEnded());
     }
 
     /** @param modes by seat; omitted seats stay unchanged */
@@ -123,6 +122,7 @@ public class TakeAttendance {
             writer.start(id, now);
             writer.attend(id, after);
             trail.opened(session, after, now);
+            officers.assign(session, after, Map.of(), now);
             return true;
         }
         changed(session, before, after);
@@ -141,6 +141,7 @@ public class TakeAttendance {
             return;
         }
         writer.attend(session.id(), moved);
+        officers.assign(session, after, Map.of(), clock.instant());
         session.openPoint()
                 .map(AgendaPoint::round)
                 .ifPresent(round -> noteAttendance.execute(round, Session.sitting(after)));
@@ -162,13 +163,13 @@ public class TakeAttendance {
     private static void mustNotKeep(Session session, SessionSeat seat, AttendanceMode mode) {
         if (seat.position() == Position.CHAIR
                 && mode == AttendanceMode.SUBSTITUTE
-                && session.secretary().equals(seat.substitute())) {
+                && session.currentSecretary().equals(seat.substitute())) {
             throw new StateMoved("problem.secretary-presides");
         }
     }
 
     private void mustBeDue(Session session, List<SessionSeat> seats) {
-        boolean early = calendar.today().isBefore(calendar.dayOf(session.planned()));
+        boolean early = session.isEarly(clock.instant());
         boolean everybody = seats.stream().allMatch(it -> it.holder() == null || it.present());
         if (early && !everybody) {
             throw new StateMoved("problem.session-early", moments.moment(session.planned()));

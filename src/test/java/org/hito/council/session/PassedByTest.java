@@ -29,7 +29,7 @@ import org.springframework.test.web.servlet.MockMvc;
 @AutoConfigureMockMvc
 class PassedByTest {
 
-    private static final String EARLY = "¿Comenzarla hoy?";
+    private static final String EARLY = "¿Comenzarla antes de la hora?";
 
     @Autowired
     CouncilScene scene;

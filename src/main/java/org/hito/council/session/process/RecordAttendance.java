@@ -61,7 +61,7 @@ public class RecordAttendance implements InputCommand<SessionContext, SentForm, 
 
     @Override
     public Permission permission(SessionContext context) {
-        return context.organiser();
+        return context.attendanceTaker();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.hito.council.session.process;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -29,5 +30,12 @@ class SessionTasks implements TaskScopes {
         Session session = sessions.get(UUID.fromString(businessKey));
         return new TaskScope(
                 null, null, session.planned(), Map.of("chair", session.body(), "owner", session.secretary()));
+    }
+
+    @Override
+    public List<String> instead(String process, String businessKey, String element) {
+        return SessionOfTask.OFFICER_TASKS.contains(element)
+                ? sessions.get(UUID.fromString(businessKey)).taskAudience()
+                : List.of();
     }
 }

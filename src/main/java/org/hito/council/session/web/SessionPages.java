@@ -1,9 +1,11 @@
 package org.hito.council.session.web;
 
 import jakarta.servlet.http.HttpServletResponse;
+import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.Target;
@@ -17,6 +19,7 @@ import org.hito.council.session.NoticePeriod;
 import org.hito.council.session.ProposeForAgenda;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
+import org.hito.council.session.SessionOfficers;
 import org.hito.council.session.SessionStatus;
 import org.hito.council.session.TakeAttendance;
 import org.hito.council.session.process.RecordAttendance;
@@ -53,6 +56,8 @@ class SessionPages {
     private final AgreedBefore agreed;
     private final SetDeadline deadline;
     private final Commands commands;
+    private final SessionOfficers officers;
+    private final Clock clock;
 
     SessionPages(
             SessionAccess access,
@@ -66,7 +71,7 @@ class SessionPages {
             Bodies bodies,
             AgreedBefore agreed,
             SetDeadline deadline,
-            Commands commands) {
+            Commands commands, SessionOfficers officers, Clock clock) {
         this.access = access;
         this.views = views;
         this.attendance = attendance;
@@ -79,6 +84,8 @@ class SessionPages {
         this.agreed = agreed;
         this.deadline = deadline;
         this.commands = commands;
+        this.officers = officers;
+        this.clock = clock;
     }
 
     @GetMapping
@@ -106,7 +113,10 @@ class SessionPages {
         model.addAttribute(
                 "early",
                 session.status() == SessionStatus.CONVENED
-                        && moments.today().isBefore(moments.date(session.planned())));
+                        && session.isEarly(clock.instant()));
+        if (meeting.may("officers")) {
+            model.addAttribute("candidates", new TreeMap<>(officers.candidates(session, attendance.seats(session))));
+        }
         model.addAttribute("modes", AttendanceMode.values());
         model.addAttribute("minutes", minutes.of(session.id()));
         model.addAttribute("agreed", session.status().ahead() ? agreed.of(session) : List.of());

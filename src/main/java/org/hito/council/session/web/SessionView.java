@@ -17,8 +17,10 @@ import org.hito.council.rule.Vote;
 import org.hito.council.session.AgendaStatus;
 import org.hito.council.session.AttendanceMode;
 import org.hito.council.session.Guest;
+import org.hito.council.session.Office;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionStatus;
+import org.hito.operation.founding.FoundDesigned.Named;
 import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 
@@ -26,12 +28,14 @@ import org.jspecify.annotations.Nullable;
  * A session as its reader may see it.
  *
  * @param notice how it was convened, in words
+ * @param secretary the secretary named in the invitation
+ * @param officers who presided and took the minutes, oldest first; before the session, who is named to act
  * @param until when it is planned to end
  * @param present seats at which somebody sits now
  * @param seats filled seats of the body
  * @param quorum seats that a point asks for at which nobody is recused
  * @param grounds why it was cancelled
- * @param may what the reader may do now: attendance, cancel, add, arrange, move, remark, close, apologies
+ * @param may what the reader may do now: attendance, cancel, add, arrange, move, remark, close, apologies, officers
  */
 public record SessionView(
         UUID id,
@@ -42,6 +46,7 @@ public record SessionView(
         String notice,
         boolean secondCall,
         Who secretary,
+        List<OfficerView> officers,
         Who convenedBy,
         OffsetDateTime convenedAt,
         OffsetDateTime planned,
@@ -63,6 +68,10 @@ public record SessionView(
 
     /** @param person user name */
     public record Who(String person, String name) {}
+
+    /** @param until null while the person holds the office, and if they held it to the end */
+    public record OfficerView(
+            Office office, Who who, boolean acting, OffsetDateTime from, @Nullable OffsetDateTime until) {}
 
     /**
      * @param holder who holds the seat, or null for a vacant one
@@ -242,7 +251,7 @@ public record SessionView(
 
     /** The same as long as nothing of what its page offers changes. */
     public String state() {
-        return status + "-" + present
+        return status + "-" + present + "-" + officers.size()
                 + agenda.stream()
                         .map(it -> "-" + it.status().ordinal() + it.hands().size() + (it.may("count") ? "c" : ""))
                         .collect(Collectors.joining());
@@ -258,7 +267,7 @@ public record SessionView(
 
     /** Whoever runs it cannot close it yet: the point that is open keeps it. */
     public boolean held() {
-        return status == SessionStatus.OPEN && may("attendance") && !may("close");
+        return status == SessionStatus.OPEN && now() != null && may("attendance") && !may("close");
     }
 
     /** What closing does with the points that nobody came to: text, next or waiting, as its sentences are called. */

@@ -104,6 +104,11 @@ class SessionViews {
                 session.notice(),
                 session.secondCall(),
                 who(session.secretary(), names),
+                session.officers().terms().stream()
+                        .filter(it -> session.started() != null || it.until() == null)
+                        .map(it -> new SessionView.OfficerView(
+                                it.office(), who(it.person(), names), it.acting(), calendar.at(it.from()), at(it.until())))
+                        .toList(),
                 who(session.convenedBy(), names),
                 calendar.at(session.convenedAt()),
                 calendar.at(session.planned()),
@@ -130,6 +135,7 @@ class SessionViews {
                         it.sat().stream().map(Stay::person)))
                 .filter(Objects::nonNull)
                 .forEach(all::add);
+        session.officers().terms().forEach(it -> all.add(it.person()));
         session.remarks().stream().map(SessionRemark::by).forEach(all::add);
         session.agenda().stream()
                 .flatMap(it -> it.hands().stream())
