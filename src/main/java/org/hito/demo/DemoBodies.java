@@ -63,8 +63,8 @@ class DemoBodies {
 
     private void add(BodyKind kind, Council told, @Nullable UUID initiative) {
         CouncilRule rule = told.rule() == null ? CouncilRule.SIMPLE : told.rule();
-        UUID body =
-                addBody.addToDemonstration(kind, told.name(), rule, initiative).id();
+        UUID body = addBody.addToDemonstration(kind, told.name(), rule.withWaitForAllPresent(true), initiative)
+                .id();
         told.seats().forEach(it -> seat(body, it, told.founded()));
     }
 

@@ -1,7 +1,6 @@
 package org.hito.notification;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -33,19 +32,17 @@ class Readers {
         return team.of(initiative).stream().map(Team.Member::person).collect(Collectors.toSet());
     }
 
-    /** Everybody who held a seat when the round opened, and their substitutes. */
+    /** The holders and substitutes on the roll. */
     static Set<UUID> roll(Round round) {
         return people(round.roll().stream());
     }
 
     /** Those who may vote and have not. */
     static Set<UUID> awaited(Round round) {
-        return people(round.roll().stream().filter(it -> it.mayVote() && !it.voted()));
+        return people(round.roll().stream().filter(RollSeat::awaited));
     }
 
     private static Set<UUID> people(Stream<RollSeat> seats) {
-        return seats.flatMap(it -> Stream.of(Optional.ofNullable(it.holder()), Optional.ofNullable(it.substitute())))
-                .flatMap(Optional::stream)
-                .collect(Collectors.toSet());
+        return seats.flatMap(it -> it.representatives().stream()).collect(Collectors.toSet());
     }
 }

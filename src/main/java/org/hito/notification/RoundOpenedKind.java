@@ -1,9 +1,14 @@
 package org.hito.notification;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.council.round.RoundOpened;
+import org.hito.council.round.VotePassed;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
@@ -34,11 +39,28 @@ class RoundOpenedKind implements NoticeKind {
         outbox.put(this, event.round().toString(), Map.of("item", event.item().toString()));
     }
 
+    @EventListener
+    void on(VotePassed event) {
+        for (UUID voter : event.newVoters()) {
+            outbox.put(
+                    this,
+                    event.round() + "/" + voter,
+                    Map.of("item", event.item().toString()));
+        }
+    }
+
+    /** The subject is the round, followed by a person if the mail is only for someone who took over a vote. */
     @Override
     public Optional<News> news(Occasion occasion) {
-        return rounds.find(UUID.fromString(occasion.fact("item")), UUID.fromString(occasion.subject()))
+        List<UUID> subject =
+                Stream.of(occasion.subject().split("/")).map(UUID::fromString).toList();
+        return rounds.find(UUID.fromString(occasion.fact("item")), subject.get(0))
                 .filter(it -> it.open() && !it.call().inSession())
-                .map(round -> rounds.withDeadline(
-                        rounds.of(round, Readers.awaited(round), "notification.round-opened"), round));
+                .map(round -> {
+                    Set<UUID> readers = Readers.awaited(round).stream()
+                            .filter(it -> subject.size() == 1 || subject.contains(it))
+                            .collect(Collectors.toSet());
+                    return rounds.withDeadline(rounds.of(round, readers, "notification.round-opened"), round);
+                });
     }
 }

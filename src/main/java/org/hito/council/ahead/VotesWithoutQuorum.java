@@ -32,7 +32,6 @@ class VotesWithoutQuorum implements AwaitedActs {
     private final JdbcClient jdbc;
     private final Bodies bodies;
     private final RoundList rounds;
-    private final VotesLeft left;
     private final RoundStandings standings;
     private final ItemTitles titles;
     private final CurrentActor actor;
@@ -42,7 +41,6 @@ class VotesWithoutQuorum implements AwaitedActs {
             JdbcClient jdbc,
             Bodies bodies,
             RoundList rounds,
-            VotesLeft left,
             RoundStandings standings,
             ItemTitles titles,
             CurrentActor actor,
@@ -50,7 +48,6 @@ class VotesWithoutQuorum implements AwaitedActs {
         this.jdbc = jdbc;
         this.bodies = bodies;
         this.rounds = rounds;
-        this.left = left;
         this.standings = standings;
         this.titles = titles;
         this.actor = actor;
@@ -68,7 +65,7 @@ class VotesWithoutQuorum implements AwaitedActs {
                                 .query(UUID.class)
                                 .list())
                         .stream()
-                        .filter(it -> left.missing(it) != null && mayClose(it))
+                        .filter(it -> VotesLeft.missing(it) != null && mayClose(it))
                         .map(it -> new AwaitedAct(
                                 "council.round.without-quorum.awaited",
                                 Map.of("title", titles.say(it.item().title())),

@@ -86,7 +86,7 @@ public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
                 false);
     }
 
-    /** The page names a rule pack instead of sending the settings. */
+    /** The page names a rule pack instead of sending the settings. Its bodies wait for everyone present. */
     @Override
     public NewBody fromPage(Target target) {
         SimpleTypeConverter converter = new SimpleTypeConverter();
@@ -100,7 +100,10 @@ public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
             throw new ResponseStatusException(HttpStatus.BAD_REQUEST);
         }
         return new NewBody(
-                kind, name, rule.get(), converter.convertIfNecessary(target.parameter("initiative"), UUID.class));
+                kind,
+                name,
+                rule.get().withWaitForAllPresent(true),
+                converter.convertIfNecessary(target.parameter("initiative"), UUID.class));
     }
 
     @Override

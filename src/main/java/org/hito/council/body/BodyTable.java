@@ -31,11 +31,22 @@ public class BodyTable {
               CASE WHEN c.seat IS NULL THEN s.position WHEN c.seat = s.id THEN 'CHAIR' ELSE 'MEMBER' END AS position, s.institution, s.sector, s.firm, t.holder, t.since, t.until, t.post,
               u.person AS substitute_person, u.since AS substitute_since, u.until AS substitute_until
             FROM council_seat s
-            LEFT JOIN LATERAL (SELECT seat FROM council_chair WHERE body = s.body AND since <= :day
-              ORDER BY since DESC LIMIT 1) c ON true
+            LEFT JOIN LATERAL (SELECT seat, until FROM council_chair WHERE body = s.body AND since <= :day AND (until IS NULL OR until >= since)
+              ORDER BY since DESC LIMIT 1) c ON c.until IS NULL OR c.until >= :day
             LEFT JOIN council_tenure t ON t.seat = s.id AND t.since <= :day AND (t.until IS NULL OR t.until >= :day)
             LEFT JOIN council_substitute u ON u.seat = s.id AND u.since <= :day AND (u.until IS NULL OR u.until >= :day)
             """;
+
+    /** A query for who may vote for each seat on {@code :day}. Its columns are id, position, holder and substitute. */
+    public static final String VOTERS =
+            """
+            SELECT id, position, CASE WHEN NOT EXISTS (%2$s held.holder) THEN holder END AS holder,
+                   CASE WHEN NOT EXISTS (%2$s held.substitute_person) THEN substitute_person END AS substitute
+            FROM (%1$s) held
+            """
+                    .formatted(
+                            SEATS,
+                            "SELECT 1 FROM person_role_view p WHERE p.role IN ('ADMINISTRATOR', 'AUDITOR') AND p.person =");
 
     private static final String BODIES =
             """
@@ -71,9 +82,9 @@ public class BodyTable {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /** Locks the body, so that seats and rule change one after another. */
+    /** Locks the body, so that seats and rule change one after another. Rows that refer to it can still be added. */
     Body lock(UUID id, LocalDate day) {
-        return read(BODIES + " WHERE b.id = :id FOR UPDATE OF b", id, day);
+        return read(BODIES + " WHERE b.id = :id FOR NO KEY UPDATE OF b", id, day);
     }
 
     private Body read(String sql, UUID id, LocalDate day) {
@@ -174,16 +185,25 @@ public class BodyTable {
         jdbc.sql(
                         """
                         INSERT INTO council_chair (body, since, seat, round) VALUES (?, ?, ?, ?)
-                        ON CONFLICT (body, since) DO UPDATE SET seat = EXCLUDED.seat, round = EXCLUDED.round
+                        ON CONFLICT (body, since) DO UPDATE SET seat = EXCLUDED.seat, round = EXCLUDED.round, until = NULL
                         """)
                 .params(body, since, seat, round)
                 .update();
     }
 
+    /** Ends the terms as chair to which the seat's holder was elected. Returns their first days. */
+    List<LocalDate> endChair(UUID seat, LocalDate lastDay) {
+        return jdbc.sql("UPDATE council_chair SET until = ? WHERE seat = ? AND until IS NULL RETURNING since")
+                .params(lastDay, seat)
+                .query(LocalDate.class)
+                .list();
+    }
+
     /** Seats that will chair the body, by their first day. */
     Map<UUID, LocalDate> chairsAfter(UUID body, LocalDate day) {
         return jdbc
-                .sql("SELECT seat, min(since) AS since FROM council_chair WHERE body = ? AND since > ? GROUP BY seat")
+                .sql(
+                        "SELECT seat, min(since) AS since FROM council_chair WHERE body = ? AND since > ? AND until IS NULL GROUP BY seat")
                 .params(body, day)
                 .query((row, n) ->
                         Map.entry(row.getObject("seat", UUID.class), row.getObject("since", LocalDate.class)))

@@ -72,6 +72,12 @@ class BodyTrail {
                 .with("round", round.toString()));
     }
 
+    void chairEnded(Seat seat, LocalDate since, LocalDate until) {
+        trail.record(seat(seat, "council.chair-ended")
+                .with("since", since.toString())
+                .with("until", until.toString()));
+    }
+
     void substituteGiven(Seat seat, Seat.Substitute substitute) {
         trail.record(seat(seat, "council.substitute-given")
                 .with("substitute", substitute.person().toString())

@@ -64,17 +64,22 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
     @Override
     public RuleVersion execute(Body body, NewRule input, InputCheck check) {
         CouncilRule rule = RequiredFields.value(input.settings(), "settings");
+        LocalDate from = Objects.requireNonNullElse(input.from(), calendar.today());
+        return change(body, rule.replacing(table.get(body.id(), from).rule()), from);
+    }
+
+    /** The caller has locked the body and checked the permission. */
+    RuleVersion change(Body body, CouncilRule rule, LocalDate from) {
         UUID id = body.id();
         Instant now = clock.instant();
         LocalDate today = calendar.dayOf(now);
-        LocalDate from = Objects.requireNonNullElse(input.from(), today);
         if (calendar.past(from)) {
             throw BadInput.byRule("problem.rule-from-is-past");
         }
         body.kind().mustAccept(rule);
         ReachableRule.check(rule, table.seats(id, today).size());
         RuleVersion before = versions.of(id).get(0);
-        if (before.rule().equals(rule) && !before.from().isAfter(from)) {
+        if (before.rule().hasSameSettings(rule) && !before.from().isAfter(from)) {
             return before;
         }
         RuleVersion next = new RuleVersion(id, before.version() + 1, from, rule, currentActor.person(), now);

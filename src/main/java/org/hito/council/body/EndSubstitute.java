@@ -6,6 +6,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.springframework.context.ApplicationEventPublisher;
 
 /** The holder of a seat or the administrator removes its substitute, from today on. */
 @CommandRoute(
@@ -22,11 +23,13 @@ public class EndSubstitute implements ButtonCommand<SeatContext, Body> {
     private final Administration administration;
     private final BodyTable table;
     private final BodyTrail trail;
+    private final ApplicationEventPublisher events;
 
-    EndSubstitute(Administration administration, BodyTable table, BodyTrail trail) {
+    EndSubstitute(Administration administration, BodyTable table, BodyTrail trail, ApplicationEventPublisher events) {
         this.administration = administration;
         this.table = table;
         this.trail = trail;
+        this.events = events;
     }
 
     @Override
@@ -43,6 +46,7 @@ public class EndSubstitute implements ButtonCommand<SeatContext, Body> {
     @Override
     public Body execute(SeatContext context) {
         end(context.seat(), context.today().minusDays(1));
+        events.publishEvent(new SeatsChanged(context.body().id()));
         return context.body();
     }
 

@@ -10,6 +10,7 @@ import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.format.annotation.DateTimeFormat;
 
 /**
@@ -31,13 +32,24 @@ public class GiveSeat implements InputCommand<SeatContext, GiveSeat.Holder, Body
     private final BodyTable table;
     private final BodyTrail trail;
     private final Administration administration;
+    private final ApplicationEventPublisher events;
+    private final GiveChair chairs;
 
-    GiveSeat(Seating seating, AdviserFirms firms, BodyTable table, BodyTrail trail, Administration administration) {
+    GiveSeat(
+            Seating seating,
+            AdviserFirms firms,
+            BodyTable table,
+            BodyTrail trail,
+            Administration administration,
+            ApplicationEventPublisher events,
+            GiveChair chairs) {
         this.seating = seating;
         this.firms = firms;
         this.table = table;
         this.trail = trail;
         this.administration = administration;
+        this.events = events;
+        this.chairs = chairs;
     }
 
     /**
@@ -81,5 +93,9 @@ public class GiveSeat implements InputCommand<SeatContext, GiveSeat.Holder, Body
         table.end(seatId, lastDay).forEach(it -> trail.taken(seat, it, lastDay));
         table.give(seatId, holder, since, post);
         trail.given(seat, holder, since, post);
+        if (!seat.heldBy(holder)) {
+            chairs.holderLeft(seat, lastDay);
+        }
+        events.publishEvent(new SeatsChanged(seat.body()));
     }
 }

@@ -10,6 +10,7 @@ import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.format.annotation.DateTimeFormat;
 
 /** The holder of a seat or the administrator names a substitute for a period, if the body's rule allows substitutes. */
@@ -28,14 +29,21 @@ public class GiveSubstitute implements InputCommand<SeatContext, GiveSubstitute.
     private final BodyTrail trail;
     private final EndSubstitute previous;
     private final Administration administration;
+    private final ApplicationEventPublisher events;
 
     GiveSubstitute(
-            Seating seating, BodyTable table, BodyTrail trail, EndSubstitute previous, Administration administration) {
+            Seating seating,
+            BodyTable table,
+            BodyTrail trail,
+            EndSubstitute previous,
+            Administration administration,
+            ApplicationEventPublisher events) {
         this.seating = seating;
         this.table = table;
         this.trail = trail;
         this.previous = previous;
         this.administration = administration;
+        this.events = events;
     }
 
     /** @param until last day, open if left out */
@@ -73,6 +81,7 @@ public class GiveSubstitute implements InputCommand<SeatContext, GiveSubstitute.
         Seat.Substitute substitute = new Seat.Substitute(person, since, until);
         table.substitute(seat.id(), substitute);
         trail.substituteGiven(seat, substitute);
+        events.publishEvent(new SeatsChanged(context.body().id()));
         return context.body();
     }
 }

@@ -59,6 +59,7 @@ class SeatRecords implements RecordDeclaration {
                         "council.body-added",
                         "council.body-named",
                         "council.chair-elected",
+                        "council.chair-ended",
                         "council.rule-changed",
                         "council.seat-added",
                         "council.seat-given",
@@ -179,10 +180,19 @@ class SeatRecords implements RecordDeclaration {
                 new Comparison(
                         SEAT,
                         Set.of("council.chair-elected"),
-                        List.of("body", SEAT),
-                        List.of("since", "round"),
-                        Match.EACH,
+                        List.of("body", "since"),
+                        List.of(SEAT, "round"),
+                        Match.LAST,
                         ofBody("SELECT body, seat, since, round FROM council_chair WHERE round IS NOT NULL")),
+                new Comparison(
+                                SEAT,
+                                Set.of("council.chair-elected", "council.chair-ended"),
+                                List.of("body", "since"),
+                                List.of(UNTIL),
+                                Match.COPY,
+                                ofBody("SELECT body, since, until FROM council_chair"),
+                                (event, until) -> until == null ? Comparison.NOTHING : until)
+                        .since(UNTIL),
                 new Comparison(
                                 "body",
                                 Set.of("council.body-added"),

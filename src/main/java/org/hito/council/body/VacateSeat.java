@@ -6,8 +6,9 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.springframework.context.ApplicationEventPublisher;
 
-/** Ends the tenure of a seat's holder, so that the seat is vacant from today. Open rounds keep their list of voters. */
+/** Ends the tenure of a seat's holder, so that the seat is vacant from today. Ballots that the holder has cast stand. */
 @CommandRoute(
         name = "vacate-seat",
         summary = "End the tenure of a seat's holder",
@@ -22,11 +23,20 @@ public class VacateSeat implements ButtonCommand<SeatContext, Body> {
     private final BodyTable table;
     private final BodyTrail trail;
     private final Administration administration;
+    private final ApplicationEventPublisher events;
+    private final GiveChair chairs;
 
-    VacateSeat(BodyTable table, BodyTrail trail, Administration administration) {
+    VacateSeat(
+            BodyTable table,
+            BodyTrail trail,
+            Administration administration,
+            ApplicationEventPublisher events,
+            GiveChair chairs) {
         this.table = table;
         this.trail = trail;
         this.administration = administration;
+        this.events = events;
+        this.chairs = chairs;
     }
 
     @Override
@@ -45,6 +55,8 @@ public class VacateSeat implements ButtonCommand<SeatContext, Body> {
         Seat seat = context.seat();
         LocalDate lastDay = context.today().minusDays(1);
         table.end(seat.id(), lastDay).forEach(it -> trail.taken(seat, it, lastDay));
+        chairs.holderLeft(seat, lastDay);
+        events.publishEvent(new SeatsChanged(context.body().id()));
         return context.body();
     }
 }

@@ -193,6 +193,7 @@ class CouncilRecords implements RecordDeclaration, LoggedReads {
                         .parts("council_vote_asked")
                         .readableBy(READERS)
                         .events(
+                                "council.candidate-withdrawn",
                                 "council.consent-asked",
                                 "council.consent-refused",
                                 "council.deadline-moved",
@@ -379,6 +380,15 @@ class CouncilRecords implements RecordDeclaration, LoggedReads {
                         COPY,
                         ofRound("SELECT r.id AS round, r.secret, i.initiative, i.body" + OF_ROUND),
                         (event, secret) -> secret == null ? false : secret),
+                new Comparison(
+                        "question",
+                        Set.of("council.candidate-withdrawn"),
+                        List.of(ROUND),
+                        List.of("withdrawnOptions"),
+                        COPY,
+                        ofRound(
+                                "SELECT r.id AS round, r.withdrawn_options AS \"withdrawnOptions:json\", i.initiative, i.body"
+                                        + OF_ROUND)),
                 // each round asks what the item says
                 new Comparison(
                         "question",

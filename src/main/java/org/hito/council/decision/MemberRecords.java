@@ -66,7 +66,7 @@ public class MemberRecords {
                           FROM council_round_seat s JOIN council_round r ON r.id = s.round
                           JOIN council_item i ON i.id = r.item
                           LEFT JOIN council_ballot b ON b.round = s.round AND b.seat = s.seat
-                          WHERE i.body = :body AND r.status IN ('CLOSED', 'LAPSED') AND s.holder IS NOT NULL)
+                          WHERE i.body = :body AND r.status IN ('CLOSED', 'LAPSED') AND s.holder IS NOT NULL AND s.vacated IS NOT TRUE)
                         SELECT c.person, c.seat, (array_agg(c.position ORDER BY c.closed_at DESC))[1] AS position,
                           (array_agg(c.institution ORDER BY c.closed_at DESC))[1] AS institution,
                           EXISTS (SELECT 1 FROM council_tenure t WHERE t.seat = c.seat AND t.holder = c.person

@@ -3,25 +3,22 @@ package org.hito.council.election;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
-import org.hito.council.body.Seat;
 import org.hito.council.election.AskToChooseForm.About;
 import org.hito.council.election.AskToChooseForm.BallotKind;
 import org.hito.council.election.AskToChooseForm.Way;
+import org.hito.council.round.ChairCandidates;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.Tie;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
-import org.hito.identity.People;
-import org.hito.identity.PersonView;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormPrefill;
@@ -35,18 +32,16 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 class ChoiceForms {
 
-    private final Bodies bodies;
-    private final People people;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
     private final JsonMapper json;
+    private final ChairCandidates candidates;
 
-    ChoiceForms(Bodies bodies, People people, CommunityCalendar calendar, MessageSource texts, JsonMapper json) {
-        this.bodies = bodies;
-        this.people = people;
+    ChoiceForms(CommunityCalendar calendar, MessageSource texts, JsonMapper json, ChairCandidates candidates) {
         this.calendar = calendar;
         this.texts = texts;
         this.json = json;
+        this.candidates = candidates;
     }
 
     FormPrefill prefill(Body body) {
@@ -58,8 +53,9 @@ class ChoiceForms {
                         .put("ballot", BallotKind.OPEN.name()),
                 Map.of(
                         "seats",
-                        names(body.id()).entrySet().stream()
-                                .map(it -> new FormOption(it.getKey().toString(), it.getValue()))
+                        bySeat(body.id()).entrySet().stream()
+                                .map(it -> new FormOption(
+                                        it.getKey().toString(), it.getValue().name()))
                                 .toList(),
                         "ways",
                         Arrays.stream(Way.values())
@@ -76,28 +72,24 @@ class ChoiceForms {
                                 .toList()));
     }
 
-    /** Who sits in the body and for whom, in the order of the seats. */
-    private Map<UUID, String> names(UUID body) {
-        List<Seat> seats =
-                bodies.seats(body).stream().filter(it -> it.holder() != null).toList();
-        Map<UUID, PersonView> holders = people.all(
-                seats.stream().map(Seat::holder).filter(Objects::nonNull).collect(Collectors.toSet()));
-        return seats.stream()
-                .collect(Collectors.toMap(
-                        Seat::id,
-                        it -> Objects.requireNonNull(holders.get(it.holder())).displayName() + " (" + it.institution()
-                                + ")",
-                        (one, other) -> one,
-                        java.util.LinkedHashMap::new));
+    /** The possible candidates for chair, in the order of their seats. */
+    private Map<UUID, Choice.Option> bySeat(UUID body) {
+        Map<UUID, Choice.Option> options = new LinkedHashMap<>();
+        candidates
+                .eligible(body)
+                .forEach((seat, person) -> options.put(
+                        seat.id(),
+                        new Choice.Option(ChairCandidates.label(person, seat), null, seat.id(), person.id())));
+        return options;
     }
 
     Choice choice(UUID body, AskToChooseForm form) {
         if (form.about() == About.CHAIR) {
-            Map<UUID, String> names = names(body);
+            Map<UUID, Choice.Option> options = bySeat(body);
             return new Choice(
                     listed(form.candidates()).stream()
                             .map(UUID::fromString)
-                            .map(it -> new Choice.Option(Objects.requireNonNull(names.get(it)), null, it))
+                            .map(it -> Objects.requireNonNull(options.get(it)))
                             .toList(),
                     1,
                     form.by(),
@@ -106,7 +98,7 @@ class ChoiceForms {
         }
         return new Choice(
                 listed(form.options()).stream()
-                        .map(it -> new Choice.Option(it.name().strip(), blankToNull(it.note()), null))
+                        .map(it -> new Choice.Option(it.name().strip(), blankToNull(it.note()), null, null))
                         .toList(),
                 places(form),
                 form.by(),

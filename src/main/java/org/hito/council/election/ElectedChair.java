@@ -1,6 +1,7 @@
 package org.hito.council.election;
 
 import org.hito.council.body.GiveChair;
+import org.hito.council.round.ChairCandidates;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.round.RoundList;
@@ -19,11 +20,13 @@ class ElectedChair {
     private final RoundList rounds;
     private final GiveChair giveChair;
     private final CommunityCalendar calendar;
+    private final ChairCandidates candidates;
 
-    ElectedChair(RoundList rounds, GiveChair giveChair, CommunityCalendar calendar) {
+    ElectedChair(RoundList rounds, GiveChair giveChair, CommunityCalendar calendar, ChairCandidates candidates) {
         this.rounds = rounds;
         this.giveChair = giveChair;
         this.calendar = calendar;
+        this.candidates = candidates;
     }
 
     @EventListener
@@ -31,8 +34,9 @@ class ElectedChair {
         Round round = rounds.get(event.round());
         ChoiceCount count = round.choice();
         if (count != null) {
-            count.chair(calendar.today())
-                    .ifPresent(it -> giveChair.execute(round.item().body(), it.seat(), it.from(), round.id()));
+            count.chair(calendar.today()).ifPresent(it -> candidates
+                    .seatOf(round.item(), it.candidate())
+                    .ifPresent(seat -> giveChair.execute(seat, it.from(), round.id())));
         }
     }
 }

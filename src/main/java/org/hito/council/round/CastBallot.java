@@ -58,7 +58,7 @@ public class CastBallot {
     }
 
     /**
-     * What a member says; grounds may be null for a plain approval only.
+     * What a member says; grounds may be null for a plain approval and in a secret ballot.
      *
      * @param chosen numbers of the options, where the item asks to choose
      */

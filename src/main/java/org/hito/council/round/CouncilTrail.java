@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
@@ -182,6 +183,20 @@ public class CouncilTrail {
                 ? held(round, seat, "council.recusal-of-director")
                 : seat(round, seat, "council.recusal-declared");
         trail.record(withdrawn(round, seat, entry).with("grounds", recusal.grounds()));
+    }
+
+    void rollChanged(Round round, RollSeat seat) {
+        trail.record(held(round, seat, "council.roll-changed")
+                .with("substitute", text(seat.substitute()))
+                .with("vacated", seat.vacated()));
+    }
+
+    void candidatesWithdrawn(Round round, List<Integer> options) {
+        trail.record(of(round, "council.candidate-withdrawn")
+                .with(
+                        "withdrawnCandidates",
+                        Objects.requireNonNull(round.item().choice()).named(options))
+                .with("withdrawnOptions", round.withdrawnOptions()));
     }
 
     void attended(Round round) {

@@ -27,6 +27,7 @@ public class EndRound {
     private final CurrentActor actor;
     private final PhonedVotes phoned;
     private final MessageSource texts;
+    private final WithdrawCandidates withdrawCandidates;
 
     EndRound(
             RoundWriter writer,
@@ -35,7 +36,8 @@ public class EndRound {
             AtSession session,
             CurrentActor actor,
             PhonedVotes phoned,
-            MessageSource texts) {
+            MessageSource texts,
+            WithdrawCandidates withdrawCandidates) {
         this.writer = writer;
         this.trail = trail;
         this.events = events;
@@ -43,24 +45,28 @@ public class EndRound {
         this.actor = actor;
         this.phoned = phoned;
         this.texts = texts;
+        this.withdrawCandidates = withdrawCandidates;
     }
 
     /**
-     * Closes the round if nothing that is missing could change its outcome, or if nobody is left who may vote. Hands are
-     * counted by the session, so that whoever showed one can object before.
+     * Closes the round if nobody is left who may vote, or if no missing ballot could change the outcome. A round that waits for
+     * everyone present closes with their last ballot instead. The session counts hands, so that members can object first.
      */
     public boolean closeIfSettled(Round round, Instant now) {
         Tally tally = round.tally();
-        if (tally.seats() > 0 && (!tally.settled() || session.hasHands(round.id()))) {
+        boolean waits = round.waitsForAllPresent();
+        boolean complete = waits ? tally.quorum() && round.silent().isEmpty() : tally.settled();
+        if (tally.seats() > 0 && (!complete || session.hasHands(round.id()))) {
             return false;
         }
         return actor.asProcess(() -> {
-            close(round, EndedBy.SETTLED, null, now);
+            close(round, waits ? EndedBy.ALL_PRESENT_VOTED : EndedBy.SETTLED, null, now);
             return true;
         });
     }
 
     void close(Round round, EndedBy by, @Nullable String grounds, Instant now) {
+        withdrawCandidates.from(round);
         phoned.count(round);
         if (round.secret() && round.tally().quorum()) {
             open(round, now);
@@ -85,8 +91,18 @@ public class EndRound {
                                 item.phase(),
                                 outcome,
                                 now,
-                                round.remarks(texts.getMessage("council.secret", null, OF_RECORD)),
+                                remarks(round, outcome),
                                 round.conditions()));
+    }
+
+    /** A secret ballot can refuse a matter without any reasons. The team then reads that none were given. */
+    private List<Remark> remarks(Round round, Outcome outcome) {
+        String anonymous = texts.getMessage("council.secret", null, OF_RECORD);
+        List<Remark> remarks = round.remarks(anonymous);
+        boolean refused = outcome == Outcome.RETURNED || outcome == Outcome.REJECTED;
+        return round.secret() && refused && remarks.isEmpty()
+                ? List.of(new Remark(anonymous, null, texts.getMessage("council.secret.no-grounds", null, OF_RECORD)))
+                : remarks;
     }
 
     /** Without a quorum nobody ever reads what was voted in secret. */

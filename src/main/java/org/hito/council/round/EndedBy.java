@@ -16,5 +16,9 @@ public enum EndedBy {
     /** Nobody objected to what the chair took as approved; programs know it as counted at the session. */
     @Hidden
     @JsonProperty("SESSION")
-    CONSENT
+    CONSENT,
+    /** Everyone present at the session has voted. The API shows it as {@link #SETTLED}. */
+    @Hidden
+    @JsonProperty("SETTLED")
+    ALL_PRESENT_VOTED
 }

@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.hito.council.body.Body;
 import org.hito.council.body.BodyTable;
 import org.hito.council.body.Seat;
@@ -15,13 +13,11 @@ import org.hito.council.item.Item;
 import org.hito.council.rule.Call;
 import org.hito.council.rule.CouncilRule;
 import org.hito.initiative.FirmsOfCluster;
-import org.hito.initiative.Initiatives;
 import org.hito.initiative.KnownFirms;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
 import org.hito.platform.WorkingDays;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -34,33 +30,32 @@ public class OpenRound {
     private final RoundTable rounds;
     private final RoundWriter writer;
     private final BodyTable bodies;
-    private final Initiatives initiatives;
     private final FirmsOfCluster firms;
-    private final ObjectProvider<AuthorsOfProject> authors;
+    private final ItemAuthors authors;
     private final WorkingDays days;
     private final CommunityCalendar calendar;
     private final AtSession session;
     private final CouncilTrail trail;
     private final ApplicationEventPublisher events;
     private final Clock clock;
+    private final WithdrawCandidates withdrawCandidates;
 
     OpenRound(
             RoundTable rounds,
             RoundWriter writer,
             BodyTable bodies,
-            Initiatives initiatives,
             FirmsOfCluster firms,
-            ObjectProvider<AuthorsOfProject> authors,
+            ItemAuthors authors,
             WorkingDays days,
             CommunityCalendar calendar,
             AtSession session,
             CouncilTrail trail,
             ApplicationEventPublisher events,
-            Clock clock) {
+            Clock clock,
+            WithdrawCandidates withdrawCandidates) {
         this.rounds = rounds;
         this.writer = writer;
         this.bodies = bodies;
-        this.initiatives = initiatives;
         this.firms = firms;
         this.authors = authors;
         this.days = days;
@@ -69,6 +64,7 @@ public class OpenRound {
         this.trail = trail;
         this.events = events;
         this.clock = clock;
+        this.withdrawCandidates = withdrawCandidates;
     }
 
     /**
@@ -108,6 +104,7 @@ public class OpenRound {
         Round round = new Round(start, roll, Round.End.OPEN, null, false);
         writer.add(round);
         trail.opened(round);
+        withdrawCandidates.from(round);
         events.publishEvent(new RoundOpened(round.id(), round.number(), itemId, item.initiative(), item.phase()));
         return round.roll().stream()
                 .filter(RollSeat::mayVote)
@@ -134,13 +131,7 @@ public class OpenRound {
     }
 
     private List<RollSeat> roll(Item item, CouncilRule rule, @Nullable Round before, Instant now) {
-        Set<UUID> never = Stream.of(
-                        Stream.of(item.submitter()),
-                        Stream.ofNullable(item.initiative()).flatMap(id -> initiatives.get(id).directors().stream()),
-                        Stream.ofNullable(item.project())
-                                .flatMap(project -> authors.stream().flatMap(it -> it.authorsOf(project).stream())))
-                .flatMap(people -> people)
-                .collect(Collectors.toSet());
+        Set<UUID> never = authors.of(item);
         KnownFirms known = item.initiative() == null || item.parties().isEmpty()
                 ? KnownFirms.NONE
                 : firms.known(item.initiative());
@@ -158,7 +149,10 @@ public class OpenRound {
                         recusal(seat, never, before, now),
                         null,
                         null,
-                        List.of()))
+                        List.of(),
+                        null,
+                        false,
+                        null))
                 .toList();
     }
 
@@ -185,11 +179,6 @@ public class OpenRound {
 
     /** A conflict of interest lasts for the matter, further submissions of it included, until a round left nobody and somebody has looked into it. */
     private static RollSeat.@Nullable Recusal conflict(UUID person, @Nullable Round before) {
-        return before == null || before.nobodyLeft()
-                ? null
-                : before.seatOf(person)
-                        .map(RollSeat::recusal)
-                        .filter(recusal -> recusal.kind().closesPapers())
-                        .orElse(null);
+        return before == null ? null : before.lastingConflicts().get(person);
     }
 }

@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Votes that members gave by phone and a secretary wrote down. Until the round closes they are notes to which a member may object; then
- * they count for whoever has neither objected nor voted.
+ * they count for whoever has neither objected, voted nor left the seat.
  */
 @Component
 public class PhonedVotes {
@@ -100,8 +100,8 @@ public class PhonedVotes {
             return;
         }
         for (PhonedVote vote : of(round.id())) {
-            boolean free =
-                    round.roll().stream().anyMatch(it -> it.seat().equals(vote.seat()) && it.mayVote() && !it.voted());
+            boolean free = round.roll().stream()
+                    .anyMatch(it -> it.seat().equals(vote.seat()) && it.awaited() && it.admits(vote.person()));
             if (free && vote.objection() == null) {
                 Round.Cast cast = round.cast(
                         vote.person(), new Said(vote.vote(), vote.grounds(), List.of()), Way.PHONE, vote.at());

@@ -75,7 +75,8 @@ class RollRecords implements RecordDeclaration {
                         "council.recusal-declared",
                         "council.recusal-dismissed",
                         "council.recusal-of-director",
-                        "council.recusal-upheld")
+                        "council.recusal-upheld",
+                        "council.roll-changed")
                 .retainedAs(DECISIONS)
                 .comparedBy(this::comparisons));
     }
@@ -91,7 +92,7 @@ class RollRecords implements RecordDeclaration {
                         ofRound(
                                 """
                                 SELECT r.id AS round, i.initiative, i.body, coalesce(jsonb_object_agg(s.seat, jsonb_build_object('institution',
-                                    s.institution, 'position', s.position, 'holder', s.holder, 'interested', s.interested, 'recusal',
+                                    s.institution, 'position', s.position, 'holder', coalesce(s.first_holder, s.holder), 'interested', s.interested, 'recusal',
                                     CASE WHEN %s THEN s.recusal END)) FILTER (WHERE s.seat IS NOT NULL), '{}') AS "roll:json"
                                 %s LEFT JOIN council_round_seat s ON s.round = r.id GROUP BY r.id, i.initiative, i.body
                                 """
@@ -123,6 +124,18 @@ class RollRecords implements RecordDeclaration {
                                 FROM council_round r JOIN council_item i ON i.id = r.item
                                 """),
                         (event, attending) -> inOrder(attending)),
+                new Comparison(
+                        ROLL,
+                        Set.of("council.roll-changed"),
+                        List.of(ROUND, SEAT),
+                        List.of("holder", "vacated"),
+                        Match.LAST,
+                        ofRound(
+                                """
+                                SELECT s.round, s.seat, s.holder, s.vacated, i.initiative, i.body
+                                FROM council_round_seat s JOIN council_round r ON r.id = s.round JOIN council_item i ON i.id = r.item
+                                WHERE s.first_holder IS NOT NULL OR s.vacated
+                                """)),
                 // it may change until the vote ends
                 new Comparison(
                                 ROLL,

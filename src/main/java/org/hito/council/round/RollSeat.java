@@ -2,6 +2,7 @@ package org.hito.council.round;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -13,14 +14,17 @@ import org.hito.council.rule.Vote;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A seat in the frozen roll of a round, with its ballot.
+ * A seat on the roll of a round, with its ballot. It follows the changes of holder and substitute until it votes or is recused.
  *
- * @param holder who held it when the round opened, or null for a vacant one
+ * @param holder in whose name it votes, or null if it was vacant when the round opened
  * @param substitute who may stand in for the holder, where the rule of the round allows it
  * @param attending noted as present at the item in a session, by somebody who may vote for it
  * @param secretVoter who cast a secret ballot for it, of which nothing else is known, or null
  * @param interested its institution is among the parties, so a recusal is proposed
  * @param claims what others claimed about it, oldest first
+ * @param firstHolder the holder at the opening, or null if the seat has not changed since
+ * @param vacated the holder has left without voting, and no successor may vote; the seat stays in the base of the quorum
+ * @param today who occupies the seat now; null where that no longer matters, or the round is just being opened
  */
 public record RollSeat(
         UUID seat,
@@ -35,7 +39,13 @@ public record RollSeat(
         @Nullable Recusal recusal,
         @Nullable Ballot ballot,
         @Nullable UUID secretVoter,
-        List<RecusalClaim> claims) {
+        List<RecusalClaim> claims,
+        @Nullable UUID firstHolder,
+        boolean vacated,
+        @Nullable Occupants today) {
+
+    /** Administrators and auditors never vote, so they are left out. */
+    public record Occupants(Position position, @Nullable UUID holder, @Nullable UUID substitute) {}
 
     public record Recusal(RecusalKind kind, @Nullable String grounds, Instant at) {}
 
@@ -71,12 +81,98 @@ public record RollSeat(
      * and one at which somebody sits who may not vote on the item count for none of them.
      */
     public boolean votesInRoom() {
-        return attending && mayVote();
+        return attending && (voted() || awaited());
     }
 
     /** Holds it or stands in for it. */
     public boolean isOf(UUID person) {
         return person.equals(holder) || person.equals(substitute);
+    }
+
+    /** Whether the person is on the roll for this seat and still holds it or stands in for it. */
+    public boolean admits(UUID person) {
+        return isOf(person)
+                && !vacated
+                && (today == null
+                        || today.holder() != null
+                                && (person.equals(today.holder()) || person.equals(today.substitute())));
+    }
+
+    /** Whether the holder on the roll still sits in the body. */
+    public boolean holderSits() {
+        return holder != null && admits(holder);
+    }
+
+    /** Whether the vote is missing and somebody can still cast it. */
+    public boolean awaited() {
+        return mayVote() && !voted() && holderSits();
+    }
+
+    /** The holder at the opening, if somebody else has taken over the vote. */
+    public @Nullable UUID predecessor() {
+        return Objects.equals(firstHolder, holder) ? null : firstHolder;
+    }
+
+    /** The holder and the substitute, unless the seat is vacated. */
+    public List<UUID> representatives() {
+        return vacated
+                ? List.of()
+                : Stream.of(holder, substitute).filter(Objects::nonNull).toList();
+    }
+
+    /** Everyone whom this seat's record names. */
+    public Stream<UUID> people() {
+        Stream<UUID> inClaims = claims.stream()
+                .flatMap(it -> Stream.concat(
+                        Stream.of(it.claimedBy()),
+                        Stream.ofNullable(it.ruling()).map(RecusalClaim.Ruling::by)));
+        return Stream.concat(Stream.of(holder, substitute, firstHolder).filter(Objects::nonNull), inClaims);
+    }
+
+    boolean isHeldTodayBy(UUID person) {
+        return person.equals(today == null ? holder : today.holder());
+    }
+
+    /** The chair's powers belong to today's chair. The ballot that breaks a tie stays with {@link #position}. */
+    boolean chairsToday() {
+        return !vacated && (today == null ? position : today.position()) == Position.CHAIR;
+    }
+
+    /**
+     * This seat with today's occupants, or unchanged if it has no vote left to pass on.
+     *
+     * @param excluded people who may not take over a vote in this round
+     */
+    RollSeat following(boolean substitutesAllowed, Set<UUID> excluded) {
+        if (today == null || !mayVote() || hasCast()) {
+            return this;
+        }
+        UUID successor = unless(excluded, today.holder());
+        UUID standIn = successor != null && substitutesAllowed ? unless(excluded, today.substitute()) : null;
+        if (Objects.equals(successor, vacated ? null : holder) && Objects.equals(standIn, substitute)) {
+            return this;
+        }
+        return new RollSeat(
+                seat,
+                ordinal,
+                position,
+                institution,
+                sector,
+                successor == null ? holder : successor,
+                standIn,
+                attending,
+                interested,
+                recusal,
+                ballot,
+                secretVoter,
+                claims,
+                firstHolder == null ? holder : firstHolder,
+                successor == null,
+                today);
+    }
+
+    private static @Nullable UUID unless(Set<UUID> excluded, @Nullable UUID person) {
+        return person == null || excluded.contains(person) ? null : person;
     }
 
     /** The ballot was cast by the substitute, for the holder. */
@@ -128,7 +224,10 @@ public record RollSeat(
                 recusal,
                 ballot,
                 person,
-                claims);
+                claims,
+                firstHolder,
+                vacated,
+                today);
     }
 
     RollSeat withoutSubstitute() {
@@ -145,7 +244,10 @@ public record RollSeat(
                 recusal,
                 ballot,
                 secretVoter,
-                claims);
+                claims,
+                firstHolder,
+                vacated,
+                today);
     }
 
     public RollSeat recused(Recusal found) {
@@ -189,6 +291,9 @@ public record RollSeat(
                 found,
                 cast,
                 secretVoter,
-                claimed);
+                claimed,
+                firstHolder,
+                vacated,
+                today);
     }
 }

@@ -3,14 +3,17 @@ package org.hito.council.round;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.council.body.Position;
 import org.hito.council.item.Item;
 import org.hito.council.round.Ballot.Way;
 import org.hito.council.round.CastBallot.Said;
@@ -33,7 +36,7 @@ import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of a body on an item, with the roll, the rule and the text frozen when it opened. Its row is locked before any
+ * One call of a body on an item, with the seats, the rule and the text frozen when it opened. Its row is locked before any
  * change, and whether it is open is asked with the lock in hand.
  */
 public final class Round {
@@ -45,6 +48,7 @@ public final class Round {
     private End end;
     private Ballot.@Nullable InSecret secretVotes;
     private final boolean stillOpen;
+    private final SortedSet<Integer> withdrawnOptions = new TreeSet<>();
 
     /**
      * @param secretVotes what was voted in secret, by nobody; null before the end, and where the vote is not secret
@@ -109,6 +113,9 @@ public final class Round {
     Cast cast(UUID person, Said said, Way way, Instant now) {
         takesBallotOf(person, now).require();
         said.mustAnswer(item().choice());
+        if (said.chosen().stream().anyMatch(withdrawnOptions::contains)) {
+            throw new StateMoved("problem.candidate-withdrawn");
+        }
         RollSeat seat = seatFor(person).orElseThrow();
         if (secret()) {
             return new Cast(put(seat.inSecret(person)), !seat.hasCast(), null, true);
@@ -151,8 +158,24 @@ public final class Round {
     Permission seated(UUID person) {
         Optional<RollSeat> seat = seatFor(person);
         return Permission.granted()
-                .unless(seat.isEmpty(), () -> new NotAllowed("problem.not-your-seat"))
+                .unless(
+                        seat.filter(it -> it.admits(person)).isEmpty(),
+                        () -> new NotAllowed(whyNotSeated(person).orElse("problem.not-your-seat")))
                 .unless(seat.filter(RollSeat::recused).isPresent(), () -> new NotAllowed("problem.recused"));
+    }
+
+    /** The message key that explains why a current or former member has no vote in this round. It is empty for everyone else. */
+    public Optional<String> whyNotSeated(UUID person) {
+        if (roll.stream().anyMatch(it -> it.admits(person))) {
+            return Optional.empty();
+        }
+        return roll.stream()
+                .filter(it -> it.isHeldTodayBy(person))
+                .findFirst()
+                .map(it -> it.voted()
+                        ? "problem.predecessor-voted"
+                        : it.mayVote() ? "problem.successor-excluded" : "problem.seat-not-on-roll")
+                .or(() -> seatFor(person).map(it -> "problem.no-longer-seated"));
     }
 
     /** Leave to speak for a seat that one holds or stands in for: one that may vote, while ballots are taken. */
@@ -179,8 +202,9 @@ public final class Round {
         if (!call().inSession()) {
             throw new StateMoved("problem.not-in-session");
         }
-        roll.replaceAll(seat -> seat.attending(
-                Optional.ofNullable(sitting.get(seat.seat())).filter(seat::isOf).isPresent()));
+        roll.replaceAll(seat -> seat.attending(Optional.ofNullable(sitting.get(seat.seat()))
+                .filter(it -> seat.admits(it) || seat.voted() && !seat.isOf(it) && seat.isHeldTodayBy(it))
+                .isPresent()));
     }
 
     /** The secret vote ends with a quorum: what was voted, in the order of a lot. */
@@ -270,10 +294,36 @@ public final class Round {
         end = new End(RoundStatus.WITHDRAWN, now, EndedBy.WITHDRAWN, null, grounds, null, null);
     }
 
-    /** The chair as the round opened, unless there is a conflict of interest. */
+    /** Whether the person chairs the body today, did not submit the item and has no conflict of interest. */
     boolean isChairedBy(UUID person) {
-        return roll.stream()
-                .anyMatch(seat -> seat.position() == Position.CHAIR && person.equals(seat.holder()) && !seat.recused());
+        return roll.stream().anyMatch(seat -> seat.chairsToday() && seat.isHeldTodayBy(person))
+                && !person.equals(item().submitter())
+                && seatFor(person).filter(RollSeat::recused).isEmpty();
+    }
+
+    boolean waitsForAllPresent() {
+        return call().inSession() && rule().waitForAllPresent();
+    }
+
+    /** The numbers of the candidates who have left the ballot. */
+    public List<Integer> withdrawnOptions() {
+        return List.copyOf(withdrawnOptions);
+    }
+
+    void withdrawOptions(List<Integer> options) {
+        withdrawnOptions.addAll(options);
+    }
+
+    /** The conflicts of interest that carry over to the next round on the matter, by person. None does if nobody was left to vote. */
+    Map<UUID, RollSeat.Recusal> lastingConflicts() {
+        Map<UUID, RollSeat.Recusal> conflicts = new HashMap<>();
+        for (RollSeat seat : roll) {
+            RollSeat.Recusal recusal = seat.recusal();
+            if (!nobodyLeft() && recusal != null && recusal.kind().closesPapers()) {
+                conflicts.put(seat.holder(), recusal);
+            }
+        }
+        return conflicts;
     }
 
     /** The time to vote has passed, whether or not somebody has closed the round since. */
@@ -313,6 +363,7 @@ public final class Round {
                 ? null
                 : ChoiceCount.of(
                         choice,
+                        withdrawnOptions(),
                         rule(),
                         counted(),
                         secretVotes == null
@@ -355,7 +406,7 @@ public final class Round {
     /** @param sealed whether the count is kept from their reader */
     public List<Reason> sentences(boolean sealed) {
         return switch (end.status()) {
-            case OPEN -> sealed ? tally().quorumOnly(whySealed()) : tally().reasons();
+            case OPEN -> withMissingVoters(sealed ? tally().quorumOnly(whySealed()) : tally().reasons());
             case CLOSED, LAPSED -> verdict();
             case HELD ->
                 end.by() != EndedBy.SESSION
@@ -366,6 +417,14 @@ public final class Round {
             case WITHDRAWN ->
                 List.of(Reason.of(end.grounds() == null ? "council.round.withdrawn" : "council.round.taken-back"));
         };
+    }
+
+    private List<Reason> withMissingVoters(List<Reason> sentences) {
+        int missing = waitsForAllPresent() ? silent().size() : 0;
+        return missing == 0
+                ? sentences
+                : Stream.concat(sentences.stream(), Stream.of(Reason.of("council.tally.waits-for-present", missing)))
+                        .toList();
     }
 
     /** The rule that it froze, as page, interface and proof tell it. */
@@ -397,12 +456,14 @@ public final class Round {
 
     /** The seat that this person holds. */
     public Optional<RollSeat> seatOf(UUID person) {
-        return roll.stream().filter(seat -> person.equals(seat.holder())).findFirst();
+        return roll.stream()
+                .filter(seat -> !seat.vacated() && person.equals(seat.holder()))
+                .findFirst();
     }
 
-    /** The seat that this person holds or stands in for. */
+    /** The seat that this person holds or stands in for, or else the one that the person vacated. */
     public Optional<RollSeat> seatFor(UUID person) {
-        return roll.stream().filter(seat -> seat.isOf(person)).findFirst();
+        return roll.stream().filter(seat -> seat.isOf(person)).min(Comparator.comparing(RollSeat::vacated));
     }
 
     /** The papers are closed to whoever has a conflict of interest, and to the substitute of such a seat. */

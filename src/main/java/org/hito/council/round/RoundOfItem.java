@@ -21,12 +21,12 @@ public class RoundOfItem {
     /**
      * @param initiative null for an item that is about none
      * @param project set for a project at a gate, else null
-     * @param roll who may vote, frozen when the round opened
+     * @param roll who may vote
      */
     public record Belonging(
             UUID body, @Nullable UUID initiative, @Nullable UUID project, Instant deadline, List<Sitting> roll) {
 
-        /** By seat, those who may vote for it: nobody who takes it later. */
+        /** By seat, those who may vote for it. */
         public Map<UUID, List<UUID>> voters() {
             return roll.stream().collect(Collectors.toMap(Sitting::seat, it -> Stream.of(it.holder(), it.substitute())
                     .flatMap(Stream::ofNullable)

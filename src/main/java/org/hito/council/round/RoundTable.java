@@ -5,14 +5,17 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.council.body.BodyTable;
 import org.hito.council.body.RoundsUnderWay;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.ReaderScope;
 import org.hito.council.round.CastBallot.Said;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
 import org.hito.platform.PastMoment;
 import org.hito.platform.ReadOnce;
@@ -55,22 +58,27 @@ public class RoundTable implements RoundsUnderWay {
                   'at', to_json(c.claimed_at), 'ruling', CASE WHEN c.upheld IS NULL THEN NULL ELSE json_build_object(
                     'upheld', c.upheld, 'by', c.ruled_by, 'reasons', c.reasons, 'at', to_json(c.ruled_at)) END)
                   ORDER BY c.claimed_at, c.id), '[]')
-                FROM council_recusal_claim c WHERE c.round = s.round AND c.seat = s.seat) AS claims
+                FROM council_recusal_claim c WHERE c.round = s.round AND c.seat = s.seat) AS claims,
+                   t.position AS today_position, t.holder AS today_holder, t.substitute AS today_substitute
             FROM council_round_seat s
             LEFT JOIN LATERAL (SELECT * FROM council_ballot WHERE round = s.round AND seat = s.seat OFFSET 0) b ON b.vote IS NOT NULL
             LEFT JOIN LATERAL (SELECT * FROM council_ballot WHERE round = s.round AND seat = s.seat OFFSET 0) z ON z.vote IS NULL
               AND (z.withdrawn_at IS NULL OR s.recusal IS NOT NULL)
-            WHERE s.round = ANY (?) ORDER BY s.round, s.ordinal
-            """;
+              LEFT JOIN LATERAL (SELECT * FROM (%s) o WHERE o.id = s.seat AND s.round = ANY (CAST((SELECT :live) AS uuid[])) OFFSET 0) t ON true
+            WHERE s.round = ANY (CAST((SELECT :rounds) AS uuid[])) ORDER BY s.round, s.ordinal
+            """
+                    .formatted(BodyTable.VOTERS);
 
     private static final String RECUSED = ReaderScope.RECUSED + " AS recused";
 
     private final JdbcClient jdbc;
     private final Past past;
+    private final CommunityCalendar calendar;
 
-    RoundTable(JdbcClient jdbc, Past past) {
+    RoundTable(JdbcClient jdbc, Past past, CommunityCalendar calendar) {
         this.jdbc = jdbc;
         this.past = past;
+        this.calendar = calendar;
     }
 
     Optional<Item> item(UUID id) {
@@ -258,6 +266,19 @@ public class RoundTable implements RoundsUnderWay {
                 .single();
     }
 
+    /** The open rounds of a body, in the order in which they must be locked. */
+    List<Round> openIn(UUID body) {
+        return rounds(jdbc.sql(ROUNDS + " WHERE i.body = ? AND r.status = 'OPEN' ORDER BY r.id")
+                .param(body));
+    }
+
+    List<UUID> bodiesWithOpenRounds() {
+        return jdbc.sql(
+                        "SELECT DISTINCT i.body FROM council_round r JOIN council_item i ON i.id = r.item WHERE r.status = 'OPEN'")
+                .query(UUID.class)
+                .list();
+    }
+
     /** Rounds about a project that are open. */
     List<Round> openAbout(UUID project) {
         return rounds(jdbc.sql(ROUNDS + " WHERE i.project = ? AND r.status = 'OPEN' ORDER BY r.id")
@@ -305,23 +326,46 @@ public class RoundTable implements RoundsUnderWay {
     }
 
     /** @param secretVotes null before a decision, and where the vote is not secret */
-    private record Opened(@Nullable List<Said> secretVotes, @Nullable List<String> secretGrounds) {
+    private record Opened(
+            @Nullable List<Said> secretVotes,
+            @Nullable List<String> secretGrounds,
+            @Nullable List<Integer> withdrawnOptions) {
 
         Ballot.@Nullable InSecret read() {
             return secretVotes == null ? null : Ballot.InSecret.of(secretVotes, secretGrounds);
         }
     }
 
-    private record Unseated(Round.Start start, Round.End end, Opened opened) {}
+    private record Unseated(Round.Start start, Round.End end, Opened opened) {
+
+        boolean live() {
+            return end.status() == RoundStatus.OPEN || end.status() == RoundStatus.HELD && end.resumedAt() == null;
+        }
+
+        Round with(List<RollSeat> roll, boolean stillOpen) {
+            Round round = new Round(start, roll, end, opened.read(), stillOpen);
+            round.withdrawOptions(Objects.requireNonNullElse(opened.withdrawnOptions(), List.of()));
+            return round;
+        }
+    }
 
     private record Rolls(List<UUID> rounds) {}
 
-    private Map<UUID, List<RollSeat>> rolls(List<UUID> rounds) {
+    private Map<UUID, List<RollSeat>> rolls(List<Unseated> rounds) {
         Map<UUID, List<RollSeat>> rolls = new HashMap<>();
-        jdbc.sql(ROLL).param(rounds.toArray(UUID[]::new)).query(row -> {
-            rolls.computeIfAbsent(row.getObject("round", UUID.class), it -> new ArrayList<>())
-                    .add(SEAT.mapRow(row, 0));
-        });
+        jdbc.sql(ROLL)
+                .param("rounds", rounds.stream().map(it -> it.start().id()).toArray(UUID[]::new))
+                .param(
+                        "live",
+                        rounds.stream()
+                                .filter(Unseated::live)
+                                .map(it -> it.start().id())
+                                .toArray(UUID[]::new))
+                .param("day", calendar.today())
+                .query(row -> {
+                    rolls.computeIfAbsent(row.getObject("round", UUID.class), it -> new ArrayList<>())
+                            .add(SEAT.mapRow(row, 0));
+                });
         return rolls;
     }
 
@@ -331,14 +375,11 @@ public class RoundTable implements RoundsUnderWay {
                         (row, n) -> new Unseated(START.mapRow(row, n), END.mapRow(row, n), OPENED.mapRow(row, n)))
                 .list();
         List<UUID> ids = rows.stream().map(it -> it.start().id()).toList();
-        Map<UUID, List<RollSeat>> rolls = ids.isEmpty() ? Map.of() : ReadOnce.read(new Rolls(ids), () -> rolls(ids));
+        Map<UUID, List<RollSeat>> rolls = ids.isEmpty() ? Map.of() : ReadOnce.read(new Rolls(ids), () -> rolls(rows));
         Set<UUID> stillOpen = stillOpen(rolls.keySet());
         return rows.stream()
-                .map(it -> new Round(
-                        it.start(),
+                .map(it -> it.with(
                         rolls.getOrDefault(it.start().id(), List.of()),
-                        it.end(),
-                        it.opened().read(),
                         stillOpen.contains(it.start().id())))
                 .toList();
     }

@@ -53,6 +53,11 @@ public class RoundToken {
         tasks.completeForSeat(item.toString(), seat);
     }
 
+    /** Gives the seat's voting task to those who may now cast its vote. */
+    void seatPassed(UUID item, RollSeat seat) {
+        tasks.reassignSeat(item.toString(), seat.seat(), seat.representatives());
+    }
+
     /** Initiatives about which somebody is asked to vote, or to call a body again. */
     public Set<UUID> asked() {
         return tasks.openAt(PROCESS, TASKS).stream()

@@ -184,6 +184,24 @@ public class RoundWriter {
                 person);
     }
 
+    void pass(Round round, RollSeat seat) {
+        jdbc.update(
+                "UPDATE council_round_seat SET holder = ?, substitute = ?, first_holder = ?, vacated = ? WHERE round = ? AND seat = ?",
+                seat.holder(),
+                seat.substitute(),
+                seat.firstHolder(),
+                seat.vacated(),
+                round.id(),
+                seat.seat());
+    }
+
+    void withdrawOptions(Round round) {
+        jdbc.update(
+                "UPDATE council_round SET withdrawn_options = ? WHERE id = ?",
+                json.writeValueAsString(round.withdrawnOptions()),
+                round.id());
+    }
+
     void attend(Round round) {
         jdbc.batchUpdate(
                 "UPDATE council_round_seat SET attending = ? WHERE round = ? AND seat = ?",

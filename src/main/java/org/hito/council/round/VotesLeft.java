@@ -1,13 +1,7 @@
 package org.hito.council.round;
 
-import java.util.Map;
-import java.util.Objects;
-import java.util.UUID;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
-import org.hito.council.body.Seat;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Reason;
 import org.hito.council.rule.SeatStanding;
@@ -15,30 +9,13 @@ import org.hito.council.rule.Tally;
 import org.hito.council.rule.TallyPolicy;
 import org.hito.council.rule.Vote;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
 
-/**
- * The votes that an open round can still get. It keeps the roll with which it began, so a seat that became vacant since, or that somebody
- * else holds, stays in the base of the quorum, and nobody counts on its vote.
- */
-@Component
-public class VotesLeft {
+/** The votes that an open round can still get. A seat that became vacant stays in the base of the quorum, but casts no vote. */
+public final class VotesLeft {
 
     private static final TallyPolicy POLICY = new TallyPolicy();
 
-    private final Bodies bodies;
-
-    VotesLeft(Bodies bodies) {
-        this.bodies = bodies;
-    }
-
-    /** Seats whose vote is awaited: they may vote, have not, and whoever held them as the round opened still does. */
-    public Predicate<RollSeat> awaited(Round round) {
-        Map<UUID, UUID> today = bodies.seats(round.item().body()).stream()
-                .filter(seat -> seat.holder() != null)
-                .collect(Collectors.toMap(Seat::id, seat -> Objects.requireNonNull(seat.holder())));
-        return it -> it.mayVote() && !it.voted() && Objects.equals(it.holder(), today.get(it.seat()));
-    }
+    private VotesLeft() {}
 
     /** The count if all these seats vote and no other one does; what they say does not matter to the quorum. */
     public static Tally atMost(Round round, Predicate<RollSeat> voting) {
@@ -69,11 +46,11 @@ public class VotesLeft {
     }
 
     /** Why a vote in writing ends without a quorum although it is open; null while it can still have one. */
-    public @Nullable Reason missing(Round round) {
+    public static @Nullable Reason missing(Round round) {
         if (!round.open() || round.call().inSession() || round.tally().quorum()) {
             return null;
         }
-        Tally most = atMost(round, awaited(round));
+        Tally most = atMost(round, RollSeat::awaited);
         return most.quorum() || most.seats() == 0
                 ? null
                 : Reason.of("council.tally.quorum.lost", most.quorumNeeded(), most.cast());

@@ -1,5 +1,6 @@
 package org.hito.council.rule;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
@@ -12,14 +13,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param options known by their place, from 1
  * @param places how many are chosen, and how many a ballot may mark
- * @param chairFrom first day on which the seat that is chosen chairs the body, or null where nothing follows by itself
+ * @param chairFrom first day on which the elected person chairs the body, or null where nothing follows by itself
  */
 public record Choice(List<Option> options, int places, ChosenBy by, Tie tie, @Nullable LocalDate chairFrom) {
 
     public static final int MOST_OPTIONS = 30;
 
-    /** @param seat of a candidate who sits in the body, or null */
-    public record Option(String name, @Nullable String note, @Nullable UUID seat) {}
+    /**
+     * @param seat that a candidate for chair held when proposed, or null
+     * @param person the candidate for chair, or null
+     */
+    public record Option(
+            String name,
+            @Nullable String note,
+            @Nullable UUID seat,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID person) {}
 
     public Choice {
         options = List.copyOf(options);

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hito.council.rule.ChoicePolicy.Marks;
@@ -15,22 +14,24 @@ import org.hito.council.rule.ChoicePolicy.Result;
  * A choice counted at one moment. Every ballot may change who is chosen, so a round on it never closes before all have voted or time
  * is up.
  *
+ * @param withdrawn the numbers of the candidates who left the ballot
  * @param tally the same in the terms of any round: approved if something was chosen, else returned
  */
-public record ChoiceCount(Choice choice, Result result, Tally tally) {
+public record ChoiceCount(Choice choice, List<Integer> withdrawn, Result result, Tally tally) {
 
     private static final ChoicePolicy POLICY = new ChoicePolicy();
 
     /** @param counted the ballots counted by the rule of the body, with a marked one in favour and a blank one as an abstention */
-    public static ChoiceCount of(Choice choice, CouncilRule rule, Tally counted, Collection<Marks> ballots) {
+    public static ChoiceCount of(
+            Choice choice, List<Integer> withdrawn, CouncilRule rule, Tally counted, Collection<Marks> ballots) {
         int base =
                 switch (rule.thresholdOf()) {
                     case SEATS -> counted.seats();
                     case PRESENT -> counted.present();
                     case CAST -> counted.valid();
                 };
-        Result result = POLICY.count(choice, rule.threshold(), base, ballots);
-        return new ChoiceCount(choice, result, told(choice, result, counted));
+        Result result = POLICY.count(choice, withdrawn, rule.threshold(), base, ballots);
+        return new ChoiceCount(choice, withdrawn, result, told(choice, result, counted));
     }
 
     private static Tally told(Choice choice, Result result, Tally counted) {
@@ -70,7 +71,12 @@ public record ChoiceCount(Choice choice, Result result, Tally tally) {
      *
      * @param from first day: the one that the question named, and never before the day after the decision
      */
-    public record Chair(UUID seat, String name, LocalDate from) {}
+    public record Chair(Choice.Option candidate, LocalDate from) {
+
+        public String name() {
+            return candidate.name();
+        }
+    }
 
     /** Empty where nobody was chosen, or what was chosen is not who chairs. */
     public Optional<Chair> chair(LocalDate decided) {
@@ -80,8 +86,7 @@ public record ChoiceCount(Choice choice, Result result, Tally tally) {
         }
         Choice.Option elected = choice.option(result.chosen().get(0));
         LocalDate first = decided.plusDays(1);
-        return Optional.ofNullable(elected.seat())
-                .map(it -> new Chair(it, elected.name(), named.isBefore(first) ? first : named));
+        return Optional.ofNullable(elected.seat()).map(it -> new Chair(elected, named.isBefore(first) ? first : named));
     }
 
     public boolean isChosen(int option) {
@@ -98,6 +103,9 @@ public record ChoiceCount(Choice choice, Result result, Tally tally) {
                 result.chosen().isEmpty()
                         ? Reason.of("council.choice.none")
                         : Reason.of("council.choice.chosen", choice.named(result.chosen())));
+        if (!withdrawn.isEmpty()) {
+            reasons.add(Reason.of("council.choice.withdrawn", choice.named(withdrawn)));
+        }
         if (!result.tied().isEmpty()) {
             reasons.add(Reason.of("council.choice.tied", choice.named(result.tied())));
         }

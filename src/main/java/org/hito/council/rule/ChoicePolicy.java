@@ -26,10 +26,12 @@ public final class ChoicePolicy {
     public record Result(List<Integer> votes, List<Integer> chosen, List<Integer> tied) {}
 
     /**
+     * @param withdrawn options that cannot be chosen; their votes still count as cast
      * @param majority what the rule of the body asks for
      * @param base what it is a share of
      */
-    public Result count(Choice choice, Measure majority, int base, Collection<Marks> ballots) {
+    public Result count(
+            Choice choice, Collection<Integer> withdrawn, Measure majority, int base, Collection<Marks> ballots) {
         List<Integer> votes = IntStream.rangeClosed(1, choice.options().size())
                 .map(option -> (int) ballots.stream()
                         .filter(it -> it.options().contains(option))
@@ -37,7 +39,7 @@ public final class ChoicePolicy {
                 .boxed()
                 .toList();
         List<Integer> able = IntStream.rangeClosed(1, votes.size())
-                .filter(it -> votes.get(it - 1) > 0)
+                .filter(it -> votes.get(it - 1) > 0 && !withdrawn.contains(it))
                 .filter(it -> choice.by() == ChosenBy.MOST_VOTES || majority.isMetBy(votes.get(it - 1), base))
                 .boxed()
                 .sorted(Comparator.comparing((Integer it) -> votes.get(it - 1)).reversed())

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param conditionsBy who waives a condition of an approval
  * @param choicesInWriting elections and other choices are not kept to sessions
  * @param secretBallot whoever puts a matter to the vote may ask for a secret one
+ * @param waitForAllPresent a vote at a session stays open until everyone present has voted or it is counted; null if it was left out
  */
 public record CouncilRule(
         String pack,
@@ -42,7 +43,8 @@ public record CouncilRule(
         boolean shortNotice,
         WaivedBy conditionsBy,
         boolean choicesInWriting,
-        boolean secretBallot) {
+        boolean secretBallot,
+        @Nullable Boolean waitForAllPresent) {
 
     public static final CouncilRule SIMPLE = new CouncilRule("simple", Share.HALF, Share.HALF, false, 5);
 
@@ -99,6 +101,7 @@ public record CouncilRule(
                 shortNotice,
                 conditionsBy,
                 false,
+                false,
                 false);
     }
 
@@ -143,7 +146,8 @@ public record CouncilRule(
             @JsonProperty("shortNotice") @Nullable Boolean shortNotice,
             @JsonProperty("conditionsBy") @Nullable WaivedBy conditionsBy,
             @JsonProperty("choicesInWriting") @Nullable Boolean choicesInWriting,
-            @JsonProperty("secretBallot") @Nullable Boolean secretBallot) {
+            @JsonProperty("secretBallot") @Nullable Boolean secretBallot,
+            @JsonProperty("waitForAllPresent") @Nullable Boolean waitForAllPresent) {
         try {
             RulePack of = pack == null
                     ? RulePack.SIMPLE
@@ -168,7 +172,8 @@ public record CouncilRule(
                     either(shortNotice, rule.shortNotice),
                     either(conditionsBy, rule.conditionsBy),
                     either(choicesInWriting, rule.choicesInWriting),
-                    either(secretBallot, rule.secretBallot));
+                    either(secretBallot, rule.secretBallot),
+                    waitForAllPresent);
         } catch (IllegalArgumentException e) {
             throw new BadInput("problem.rule-invalid");
         }
@@ -180,6 +185,30 @@ public record CouncilRule(
 
     /** As it holds for a secret vote: nothing is shown before the end, and nobody knows a ballot of the chair that could break a tie. */
     CouncilRule inSecret() {
+        return with(false, BallotsShown.AT_CLOSING, waitForAllPresent());
+    }
+
+    /** A rule that leaves the setting out does not wait. */
+    @Override
+    public Boolean waitForAllPresent() {
+        return Boolean.TRUE.equals(waitForAllPresent);
+    }
+
+    public CouncilRule withWaitForAllPresent(boolean wait) {
+        return with(tieBreakByChair, ballotsShown, wait);
+    }
+
+    /** This rule as the successor of another. A client that does not know {@code waitForAllPresent} leaves it unchanged. */
+    public CouncilRule replacing(CouncilRule current) {
+        return withWaitForAllPresent(either(waitForAllPresent, current.waitForAllPresent()));
+    }
+
+    /** Like {@code equals}, but a setting that was left out equals its default. */
+    public boolean hasSameSettings(CouncilRule other) {
+        return RuleFields.of(this).equals(RuleFields.of(other));
+    }
+
+    private CouncilRule with(boolean tieBreak, BallotsShown shown, boolean wait) {
         return new CouncilRule(
                 pack,
                 quorum,
@@ -190,15 +219,16 @@ public record CouncilRule(
                 thresholdOf,
                 minimumApprovals,
                 maximumRejections,
-                false,
+                tieBreak,
                 substitutes,
-                BallotsShown.AT_CLOSING,
+                shown,
                 workingDaysOpen,
                 noticeDays,
                 shortNotice,
                 conditionsBy,
                 choicesInWriting,
-                secretBallot);
+                secretBallot,
+                wait);
     }
 
     /** What a call needs among so many filled, not recused seats. */
@@ -230,6 +260,8 @@ public record CouncilRule(
 
     /** Changed from the pack that it names. */
     public boolean adapted() {
-        return RulePack.find(pack).filter(own -> own.rule().equals(this)).isEmpty();
+        return RulePack.find(pack)
+                .filter(own -> own.rule().equals(withWaitForAllPresent(false)))
+                .isEmpty();
     }
 }

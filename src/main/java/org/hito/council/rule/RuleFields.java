@@ -30,6 +30,7 @@ public final class RuleFields {
         values.put("conditionsBy", rule.conditionsBy().name());
         values.put("choicesInWriting", rule.choicesInWriting());
         values.put("secretBallot", rule.secretBallot());
+        values.put("waitForAllPresent", rule.waitForAllPresent());
         return values;
     }
 }

@@ -33,6 +33,9 @@ final class RuleWords {
         words.add(Reason.of(rule.substitutes() ? "council.rule.substitutes" : "council.rule.in-person"));
         words.add(Reason.of("council.rule.shown." + rule.ballotsShown()));
         words.add(Reason.of(OPEN, rule.workingDaysOpen()));
+        if (rule.waitForAllPresent()) {
+            words.add(Reason.of("council.rule.wait-for-all-present"));
+        }
         words.add(Reason.of("council.rule.notice", rule.noticeDays()));
         if (rule.shortNotice()) {
             words.add(Reason.of("council.rule.short-notice"));

@@ -58,7 +58,14 @@ public class PhonedVotesOfRound {
     /** While the round is open; then they are ballots, or nothing. */
     public List<Phoned> of(UUID id) {
         Round round = access.visible(id);
-        return round.open() ? views(round, votes.of(id)) : List.of();
+        return round.open()
+                ? views(
+                        round,
+                        votes.of(id).stream()
+                                .filter(vote -> round.roll().stream()
+                                        .anyMatch(it -> it.seat().equals(vote.seat()) && it.admits(vote.person())))
+                                .toList())
+                : List.of();
     }
 
     /** Those that became ballots when the round closed, which were not cast by their members. */

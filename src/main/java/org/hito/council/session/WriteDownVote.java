@@ -146,7 +146,7 @@ public class WriteDownVote
     /** Seats that may vote and have not. */
     private static Set<UUID> free(Round round) {
         return round.roll().stream()
-                .filter(it -> it.mayVote() && !it.voted())
+                .filter(RollSeat::awaited)
                 .map(RollSeat::seat)
                 .collect(Collectors.toSet());
     }

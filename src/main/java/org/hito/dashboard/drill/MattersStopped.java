@@ -38,15 +38,12 @@ class MattersStopped {
     private final GateDeciders deciders;
     private final AuthorsOfProject authors;
     private final Bodies bodies;
-    private final VotesLeft votes;
 
-    MattersStopped(
-            MacroProjects macro, GateDeciders deciders, AuthorsOfProject authors, Bodies bodies, VotesLeft votes) {
+    MattersStopped(MacroProjects macro, GateDeciders deciders, AuthorsOfProject authors, Bodies bodies) {
         this.macro = macro;
         this.deciders = deciders;
         this.authors = authors;
         this.bodies = bodies;
-        this.votes = votes;
     }
 
     /** @param leaving tells the institution by its name */
@@ -93,8 +90,7 @@ class MattersStopped {
     private boolean passes(Ground ground, Predicate<String> leaving, Predicate<Item> about) {
         return ground.votes().stream()
                 .filter(it -> about.test(it.item()))
-                .anyMatch(it ->
-                        VotesLeft.approvable(it, votes.awaited(it).and(seat -> !leaving.test(seat.institution()))));
+                .anyMatch(it -> VotesLeft.approvable(it, seat -> seat.awaited() && !leaving.test(seat.institution())));
     }
 
     /** At G2, now or later; what it cost to get there is decided by others. */

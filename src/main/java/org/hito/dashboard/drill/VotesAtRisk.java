@@ -14,11 +14,9 @@ import org.springframework.stereotype.Component;
 @Component
 class VotesAtRisk {
 
-    private final VotesLeft left;
     private final ItemTitles titles;
 
-    VotesAtRisk(VotesLeft left, ItemTitles titles) {
-        this.left = left;
+    VotesAtRisk(ItemTitles titles) {
         this.titles = titles;
     }
 
@@ -31,7 +29,7 @@ class VotesAtRisk {
     }
 
     private VoteAtRisk vote(Round round, Predicate<String> leaving) {
-        Predicate<RollSeat> awaited = left.awaited(round);
+        Predicate<RollSeat> awaited = RollSeat::awaited;
         Predicate<RollSeat> leaves = it -> leaving.test(it.institution());
         Tally tally = VotesLeft.atMost(round, awaited.and(leaves.negate()));
         return new VoteAtRisk(

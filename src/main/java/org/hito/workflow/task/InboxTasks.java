@@ -58,6 +58,13 @@ public class InboxTasks {
         }
     }
 
+    /** Gives the open task of a seat to these people, or to nobody. Its draft is deleted. */
+    public void reassignSeat(String businessKey, UUID seat, List<UUID> people) {
+        List<String> keys =
+                people.stream().map(it -> Audience.key(Audience.OWNER, it)).toList();
+        table.openOf(businessKey, seat).forEach(row -> table.address(row.id(), keys));
+    }
+
     /** Completes the open task of an element whose act was done on its own page; false where none is open. */
     public boolean completeElsewhere(String businessKey, String element, Map<String, Object> facts) {
         List<TaskRow> open = table.openOf(businessKey, null).stream()

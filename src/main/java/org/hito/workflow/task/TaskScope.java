@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param due when they should be done, or null
  * @param holders what stands behind the {@code @} of a role: initiative for director, body for chair
- * @param sitting who alone does the task of a seat, by seat, whoever sits there later; a seat that is not named is its holder's of the day
+ * @param sitting who alone does the task of a seat, by seat; a seat that is not named is its holder's of the day
  */
 public record TaskScope(
         @Nullable UUID initiative,

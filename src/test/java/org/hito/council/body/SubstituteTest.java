@@ -149,13 +149,13 @@ class SubstituteTest {
     }
 
     @Test
-    void the_roll_of_an_open_round_takes_no_later_substitute() {
+    void a_substitute_who_is_named_during_a_vote_casts_it() {
         Before council = scene.council(3, Rules.withSubstitutes(), List.of());
         UUID late = substitute(council, 1);
         UUID round = scene.last(council).id();
-        assertThatThrownBy(() -> scene.run(late, () -> castBallot.execute(round, said(Vote.APPROVE))))
-                .isInstanceOf(NotAllowed.class);
-        assertThat(scene.last(council).roll().get(1).substitute()).isNull();
+        scene.run(late, () -> castBallot.execute(round, said(Vote.APPROVE)));
+
+        assertThat(scene.last(council).roll().get(1).votedBySubstitute()).isTrue();
     }
 
     @Test

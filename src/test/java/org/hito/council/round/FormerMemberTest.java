@@ -8,17 +8,13 @@ import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.round.CouncilScene.Before;
-import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
-import org.hito.testing.Answer;
-import org.hito.testing.As;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -31,12 +27,6 @@ class FormerMemberTest {
 
     @Autowired
     SessionClient client;
-
-    @Autowired
-    MockMvc mvc;
-
-    @Autowired
-    As as;
 
     @Autowired
     CouncilCommands councils;
@@ -77,29 +67,6 @@ class FormerMemberTest {
                 .as("who sits today reads all of them")
                 .containsExactly(1, 2);
         assertThat(numbers(scene.person("stranger", null), council)).isEmpty();
-    }
-
-    @Test
-    void who_takes_a_seat_while_a_vote_is_open_is_not_asked_for_it_and_reads_why() {
-        Before council = scene.council(4);
-        UUID former = council.members().get(1);
-        String round = "/rounds/" + scene.last(council).id();
-        String tasks = "/api/tasks?initiative=" + council.initiative();
-        assertThat(JsonPath.<List<String>>read(client.ok(former, get(tasks), null), "$.items[*].id"))
-                .hasSize(1);
-        UUID successor = scene.person("successor", null);
-        scene.run(council.admin(), () -> councils.giveSeat(council.seats().get(1), successor, calendar.today()));
-
-        assertThat(JsonPath.<List<String>>read(client.ok(successor, get(tasks), null), "$.items[*].id"))
-                .isEmpty();
-        assertThat(Answer.of(mvc, 200, get(round).with(as.visitor(successor)).accept("text/html")))
-                .contains("Usted no participa en esta votación: cuando se abrió,")
-                .doesNotContain("Falta su voto");
-        assertThat(JsonPath.<List<String>>read(client.ok(former, get(tasks), null), "$.items[*].id"))
-                .as("the roll is frozen, so the vote is still the one of whoever sat there")
-                .hasSize(1);
-        scene.vote(council, 1, Vote.APPROVE);
-        assertThat(scene.last(council).tally().cast()).isEqualTo(1);
     }
 
     private void gone(UUID person, MockHttpServletRequestBuilder request) {

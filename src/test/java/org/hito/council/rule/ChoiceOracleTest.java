@@ -61,7 +61,7 @@ class ChoiceOracleTest {
                 for (String majority : by == ChosenBy.MAJORITY ? MAJORITIES : MAJORITIES.subList(0, 1)) {
                     Choice choice = new Choice(named(options), places, by, tie, null);
 
-                    Result result = policy.count(choice, Measure.of(majority), base, marks);
+                    Result result = policy.count(choice, List.of(), Measure.of(majority), base, marks);
 
                     assertThat(new TreeSet<>(result.chosen()))
                             .as("%s of %d by %s, %s, %s", cast, places, by, tie, majority)
@@ -129,7 +129,7 @@ class ChoiceOracleTest {
 
     private static List<Option> named(int options) {
         return IntStream.rangeClosed(1, options)
-                .mapToObj(it -> new Option("Opción " + it, null, null))
+                .mapToObj(it -> new Option("Opción " + it, null, null, null))
                 .toList();
     }
 }

@@ -22,42 +22,42 @@ public final class Rules {
     public static CouncilRule conditionsBy(WaivedBy by) {
         return CouncilRule.of(
                 null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, by, null,
-                null);
+                null, false);
     }
 
     /** The chair may convene with less notice. */
     public static CouncilRule shortNotice() {
         return CouncilRule.of(
                 null, null, null, null, null, null, null, null, null, null, null, null, null, null, true, null, null,
-                null);
+                null, false);
     }
 
     /** So many whole working days between convening a session and holding it. */
     public static CouncilRule notice(int days) {
         return CouncilRule.of(
                 null, null, null, null, null, null, null, null, null, null, null, null, null, days, null, null, null,
-                null);
+                null, false);
     }
 
     /** Elections and other choices may be voted on in writing. */
     public static CouncilRule choicesInWriting() {
         return CouncilRule.of(
                 null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, true,
-                null);
+                null, false);
     }
 
     /** Votes may be secret; the chair breaks a tie in those that are not. */
     public static CouncilRule secretBallot() {
         return CouncilRule.of(
                 null, null, null, null, null, null, null, null, null, true, null, null, null, null, null, null, true,
-                true);
+                true, false);
     }
 
     /** The same, where substitutes vote too. */
     public static CouncilRule secretWithSubstitutes() {
         return CouncilRule.of(
                 null, null, null, null, null, null, null, null, null, true, true, null, null, null, null, null, true,
-                true);
+                true, false);
     }
 
     private static CouncilRule rule(@Nullable Measure secondCall, boolean substitutes, BallotsShown shown) {
@@ -79,6 +79,7 @@ public final class Rules {
                 null,
                 null,
                 null,
-                null);
+                null,
+                false);
     }
 }

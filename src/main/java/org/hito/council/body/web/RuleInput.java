@@ -37,6 +37,7 @@ record RuleInput(
         @Nullable WaivedBy conditionsBy,
         @Nullable Boolean choicesInWriting,
         @Nullable Boolean secretBallot,
+        @Nullable Boolean waitForAllPresent,
         @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from)
         implements Serializable {
 
@@ -64,7 +65,8 @@ record RuleInput(
                     Boolean.TRUE.equals(shortNotice),
                     conditionsBy == null ? own.conditionsBy() : conditionsBy,
                     Boolean.TRUE.equals(choicesInWriting),
-                    Boolean.TRUE.equals(secretBallot));
+                    Boolean.TRUE.equals(secretBallot),
+                    Boolean.TRUE.equals(waitForAllPresent));
         } catch (IllegalArgumentException e) {
             throw new BadInput("problem.rule-invalid");
         }

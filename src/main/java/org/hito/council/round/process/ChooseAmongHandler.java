@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.council.round.CastBallot;
+import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.council.rule.Choice;
+import org.hito.council.rule.ChoiceCount;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.workflow.task.FormHandler;
@@ -43,17 +45,20 @@ public class ChooseAmongHandler implements FormHandler<ChooseAmongForm> {
     @Override
     public FormPrefill prefill(TaskFacts task) {
         return rounds.last(UUID.fromString(task.businessKey()))
-                .map(it -> it.item().choice())
+                .map(Round::choice)
                 .map(this::prefill)
                 .orElse(FormPrefill.NONE);
     }
 
     /** The options by their numbers, and a blank vote, so that nobody casts one by leaving the form empty. */
-    public FormPrefill prefill(Choice choice) {
+    public FormPrefill prefill(ChoiceCount count) {
+        Choice choice = count.choice();
         List<FormOption> options = new ArrayList<>();
         for (int number = 1; number <= choice.options().size(); number++) {
-            options.add(
-                    new FormOption(String.valueOf(number), choice.option(number).name()));
+            if (!count.withdrawn().contains(number)) {
+                options.add(new FormOption(
+                        String.valueOf(number), choice.option(number).name()));
+            }
         }
         options.add(new FormOption(
                 ChooseAmongForm.BLANK,

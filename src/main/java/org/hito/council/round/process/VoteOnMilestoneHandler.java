@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.item.AnswersInWords;
@@ -17,6 +18,8 @@ import org.hito.form.FormSchema;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /** The first ballot of a seat, by its task. */
@@ -29,13 +32,19 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
     private final PlainAnswers answers;
     private final List<AnswersInWords> words;
     private final CommunityCalendar calendar;
+    private final MessageSource texts;
 
     VoteOnMilestoneHandler(
-            CastBallot castBallot, PlainAnswers answers, List<AnswersInWords> words, CommunityCalendar calendar) {
+            CastBallot castBallot,
+            PlainAnswers answers,
+            List<AnswersInWords> words,
+            CommunityCalendar calendar,
+            MessageSource texts) {
         this.castBallot = castBallot;
         this.answers = answers;
         this.words = words;
         this.calendar = calendar;
+        this.texts = texts;
     }
 
     @Override
@@ -45,17 +54,22 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
 
     @Override
     public List<FieldError> check(TaskFacts task, VoteOnMilestoneForm form) {
-        return check(form);
+        return check(form, () -> secret(task));
     }
 
     @Override
     public FormSchema offered(TaskFacts task, FormSchema form) {
-        return offered(form, UUID.fromString(task.businessKey()));
+        return ballot(form, UUID.fromString(task.businessKey()), secret(task));
     }
 
     /** The ballot with what a member can say on that item. */
-    public FormSchema offered(FormSchema ballot, UUID item) {
-        return offered(ballot, item, "vote");
+    public FormSchema ballot(FormSchema form, UUID item, boolean secret) {
+        FormSchema ballot = offered(form, item, "vote");
+        return secret
+                ? ballot.helping(
+                        "grounds",
+                        texts.getMessage("council.secret.grounds.hint", null, LocaleContextHolder.getLocale()))
+                : ballot;
     }
 
     /** The same for any field that offers votes. */
@@ -82,13 +96,13 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
     }
 
     /**
-     * Grounds for all but a plain approval, and conditions for a conditional one, which nobody can meet in the past. A vote that the item
-     * does not admit never comes here: the ballot that is offered refuses it.
+     * Requires conditions with a future date for a conditional approval, and reasons for every vote but a plain approval. Reasons
+     * are optional in a secret ballot, where typing them would show who does not approve.
      */
-    public List<FieldError> check(VoteOnMilestoneForm form) {
+    public List<FieldError> check(VoteOnMilestoneForm form, BooleanSupplier secret) {
         CastBallot.Said said = form.said();
         List<FieldError> errors = new ArrayList<>();
-        if (said.vote().needsGrounds() && said.grounds() == null) {
+        if (said.vote().needsGrounds() && said.grounds() == null && !secret.getAsBoolean()) {
             errors.add(FieldError.of("grounds", "required"));
         }
         if (said.vote() == Vote.APPROVE_WITH_CONDITIONS && said.conditions().isEmpty()) {

@@ -10,6 +10,7 @@ import org.hito.council.round.process.ChooseAmongHandler;
 import org.hito.council.round.process.VoteOnMilestoneForm;
 import org.hito.council.round.process.VoteOnMilestoneHandler;
 import org.hito.council.rule.Choice;
+import org.hito.council.rule.ChoiceCount;
 import org.hito.form.FieldError;
 import org.hito.form.FormSchema;
 import org.hito.workflow.engine.DeployedForms;
@@ -57,11 +58,10 @@ class BallotBox {
     record Paper(FormSchema schema, ObjectNode initial) {}
 
     Paper paper(Round round) {
-        Choice choice = round.item().choice();
+        ChoiceCount choice = round.choice();
         if (choice == null) {
             return new Paper(
-                    votes.offered(
-                            form(VoteOnMilestoneHandler.FORM), round.item().id()),
+                    votes.ballot(form(VoteOnMilestoneHandler.FORM), round.item().id(), round.secret()),
                     json.createObjectNode());
         }
         FormPrefill prefill = choices.prefill(choice);
@@ -111,7 +111,7 @@ class BallotBox {
                 submission.accept(paper.schema(), data, paper.initial(), null).data();
         if (round.item().choice() == null) {
             VoteOnMilestoneForm ballot = json.treeToValue(accepted, VoteOnMilestoneForm.class);
-            refuse(paper, votes.check(ballot));
+            refuse(paper, votes.check(ballot, round::secret));
             return ballot.said();
         }
         ChooseAmongForm ballot = json.treeToValue(accepted, ChooseAmongForm.class);

@@ -33,7 +33,8 @@ public final class ChoiceViews {
                                 choice.option(it).name(),
                                 papersClosed ? null : choice.option(it).note(),
                                 sealed ? null : count.result().votes().get(it - 1),
-                                !round.open() && count.isChosen(it)))
+                                !round.open() && count.isChosen(it),
+                                count.withdrawn().contains(it)))
                         .toList(),
                 choice.places(),
                 choice.by(),
@@ -42,7 +43,7 @@ public final class ChoiceViews {
     }
 
     /** Before anything is voted on it. */
-    public static RoundView.@Nullable ChoiceView of(Item item, boolean papersClosed) {
+    public static RoundView.@Nullable ChoiceView of(Item item, List<Integer> ineligible, boolean papersClosed) {
         Choice choice = item.choice();
         return choice == null
                 ? null
@@ -53,7 +54,8 @@ public final class ChoiceViews {
                                         choice.option(it).name(),
                                         papersClosed ? null : choice.option(it).note(),
                                         null,
-                                        false))
+                                        false,
+                                        ineligible.contains(it)))
                                 .toList(),
                         choice.places(),
                         choice.by(),

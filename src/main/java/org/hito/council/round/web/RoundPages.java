@@ -13,6 +13,7 @@ import org.hito.form.FieldError;
 import org.hito.form.FormInvalid;
 import org.hito.form.FormView;
 import org.hito.platform.AfterRequest;
+import org.hito.platform.CurrentActor;
 import org.hito.platform.Ids;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.TypedForm;
@@ -35,33 +36,34 @@ class RoundPages {
     private final RoundAccess access;
     private final RoundViews views;
     private final BallotBox ballots;
-    private final PassedSeats passed;
     private final MessageSource messages;
     private final Commands commands;
     private final RoundPageModel pageModel;
+    private final CurrentActor actor;
 
     RoundPages(
             RoundAccess access,
             RoundViews views,
             BallotBox ballots,
-            PassedSeats passed,
             MessageSource messages,
             Commands commands,
-            RoundPageModel pageModel) {
+            RoundPageModel pageModel,
+            CurrentActor actor) {
         this.access = access;
         this.views = views;
         this.ballots = ballots;
-        this.passed = passed;
         this.messages = messages;
         this.commands = commands;
         this.pageModel = pageModel;
+        this.actor = actor;
     }
 
     @GetMapping
     String round(@PathVariable String id, Model model, Locale locale) {
         Round asked = access.visible(Ids.of(id));
         RoundView round = pageModel.fill(asked, model);
-        model.addAttribute("passed", passed.of(round));
+        model.addAttribute(
+                "notSeated", asked.open() ? asked.whyNotSeated(actor.person()).orElse(null) : null);
         if (round.may("ballot")) {
             RoundView.SeatView seat = round.mySeat();
             model.addAttribute(

@@ -112,6 +112,8 @@ public record RoundView(
      * @param whyRecused what was written for it, where no claim on the seat has it, for whoever reads the ballots
      * @param substitute user name of whoever may stand in for the holder
      * @param attending noted as present at the item in a session
+     * @param predecessor the name of the holder at the opening, if the vote has passed to a successor
+     * @param vacated the holder left without voting, and nobody can cast the vote
      */
     public record SeatView(
             UUID seat,
@@ -130,7 +132,9 @@ public record RoundView(
             @Nullable String substitute,
             @Nullable String substituteName,
             boolean attending,
-            List<ClaimView> claims) {}
+            List<ClaimView> claims,
+            @Nullable String predecessor,
+            boolean vacated) {}
 
     /**
      * A recusal that another member claims.
@@ -203,8 +207,15 @@ public record RoundView(
     /**
      * @param votes null while the count is not told
      * @param chosen known once the round is closed
+     * @param withdrawn the candidate is no longer eligible and has left the ballot
      */
-    public record OptionView(int number, String name, @Nullable String note, @Nullable Integer votes, boolean chosen) {}
+    public record OptionView(
+            int number,
+            String name,
+            @Nullable String note,
+            @Nullable Integer votes,
+            boolean chosen,
+            boolean withdrawn) {}
 
     /** How it stands, as people call it. */
     public RoundStatus called() {

@@ -10,7 +10,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.hito.command.ApiView;
 import org.hito.command.Commands;
 import org.hito.council.body.Bodies;
@@ -20,6 +19,7 @@ import org.hito.council.round.AtSession;
 import org.hito.council.round.CastBallot.Said;
 import org.hito.council.round.ClaimRecusal;
 import org.hito.council.round.RecusalClaim;
+import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundStanding;
@@ -52,7 +52,6 @@ public class RoundViews implements ApiView<Round, RoundView> {
     private final AtSession atSession;
     private final WorkingDays days;
     private final CommunityCalendar calendar;
-    private final VotesLeft left;
     private final ClaimRecusal claims;
     private final Commands commands;
 
@@ -65,7 +64,6 @@ public class RoundViews implements ApiView<Round, RoundView> {
             AtSession atSession,
             WorkingDays days,
             CommunityCalendar calendar,
-            VotesLeft left,
             ClaimRecusal claims,
             Commands commands) {
         this.standings = standings;
@@ -76,7 +74,6 @@ public class RoundViews implements ApiView<Round, RoundView> {
         this.atSession = atSession;
         this.days = days;
         this.calendar = calendar;
-        this.left = left;
         this.claims = claims;
         this.commands = commands;
     }
@@ -93,8 +90,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
         Map<UUID, String> known = bodies.all().stream().collect(Collectors.toMap(Body::id, Body::name));
         Map<UUID, PersonView> holders = people.all(rounds.stream()
                 .flatMap(round -> round.roll().stream())
-                .flatMap(seat -> Stream.of(seat.holder(), seat.substitute()))
-                .filter(Objects::nonNull)
+                .flatMap(RollSeat::people)
                 .collect(Collectors.toSet()));
         RoundStanding reader = standings.of(rounds);
         return rounds.stream()
@@ -109,7 +105,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
 
     /** Nothing can be decided any more where the quorum is out of reach. */
     private List<Reason> possible(Round round, boolean sealed) {
-        Reason missing = left.missing(round);
+        Reason missing = VotesLeft.missing(round);
         return missing == null ? round.sentences(sealed) : List.of(missing);
     }
 

@@ -56,7 +56,7 @@ final class SeatViews {
                 seat.sector(),
                 holder == null ? null : holder.username(),
                 holder == null ? null : holder.displayName(),
-                seat.isOf(reader),
+                seat.isOf(reader) && !seat.vacated(),
                 seat.interested(),
                 seat.recused(),
                 seat.recusal() == null ? null : seat.recusal().kind(),
@@ -66,7 +66,9 @@ final class SeatViews {
                 substitute == null ? null : substitute.username(),
                 substitute == null ? null : substitute.displayName(),
                 seat.attending(),
-                seat.claims().stream().map(this::claim).toList());
+                seat.claims().stream().map(this::claim).toList(),
+                seat.predecessor() == null ? null : name(seat.predecessor()),
+                seat.vacated());
     }
 
     /** The reasons of whoever upheld a claim stand beside it. */

@@ -25,6 +25,7 @@ import org.hito.council.round.process.ChooseAmongForm;
 import org.hito.council.round.process.ChooseAmongHandler;
 import org.hito.council.round.process.VoteOnMilestoneHandler;
 import org.hito.council.rule.Choice;
+import org.hito.council.rule.ChoiceCount;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.PointContext;
@@ -143,7 +144,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, SentForm, N
         FormSchema asked = form.schema().localised(texts.of(form.module(), LocaleContextHolder.getLocale()));
         FormSchema schema = choice == null
                 ? votes.offered(votes.offered(asked, point.item(), "everybody"), point.item(), "hands.vote")
-                : among(asked, choice);
+                : among(asked, rounds.last(point.item()).map(Round::choice).orElseThrow());
         Map<UUID, PersonView> known = people.all(
                 seats.stream().map(SessionSeat::person).filter(Objects::nonNull).collect(Collectors.toSet()));
         ObjectNode data = json.createObjectNode();
@@ -170,9 +171,10 @@ public class RecordShowOfHands implements InputCommand<PointContext, SentForm, N
     }
 
     /** The same, asking for whom the hands were; nobody gives grounds or sets conditions with that. */
-    private FormSchema among(FormSchema asked, Choice choice) {
+    private FormSchema among(FormSchema asked, ChoiceCount count) {
+        Choice choice = count.choice();
         List<FormOption> options =
-                Objects.requireNonNull(chooseAmong.prefill(choice).options().get("options"));
+                Objects.requireNonNull(chooseAmong.prefill(count).options().get("options"));
         List<FormOption> exceptions = new ArrayList<>(options);
         asked.field("hands.vote").stream()
                 .flatMap(it -> it.options().stream())

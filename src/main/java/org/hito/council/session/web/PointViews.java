@@ -10,8 +10,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.command.Commands;
+import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Paper;
+import org.hito.council.round.ChairCandidates;
 import org.hito.council.round.InRoom;
 import org.hito.council.round.ObjectToConsent;
 import org.hito.council.round.ProposeConsent;
@@ -50,6 +52,7 @@ class PointViews {
     private final CommunityCalendar calendar;
     private final MessageSource texts;
     private final Commands commands;
+    private final ChairCandidates candidates;
 
     PointViews(
             RoundList rounds,
@@ -58,7 +61,8 @@ class PointViews {
             RoundStandings standings,
             CommunityCalendar calendar,
             MessageSource texts,
-            Commands commands) {
+            Commands commands,
+            ChairCandidates candidates) {
         this.rounds = rounds;
         this.attendants = attendants;
         this.may = may;
@@ -66,6 +70,7 @@ class PointViews {
         this.calendar = calendar;
         this.texts = texts;
         this.commands = commands;
+        this.candidates = candidates;
     }
 
     List<SessionView.PointView> of(
@@ -144,7 +149,7 @@ class PointViews {
                 secret(point, own),
                 closed ? List.of() : papers(point, round),
                 guests.stream().filter(it -> it.number() == point.number()).toList(),
-                own == null ? ChoiceViews.of(rounds.item(point.item()), closed) : ChoiceViews.of(own, closed, sealed),
+                own == null ? unopenedChoice(rounds.item(point.item()), closed) : ChoiceViews.of(own, closed, sealed),
                 own == null || !own.open()
                         ? List.of()
                         : there(session, own, it -> it.votesInRoom() && !it.voted(), names),
@@ -253,5 +258,9 @@ class PointViews {
         return Stream.of(ProposeConsent.class, ObjectToConsent.class)
                 .filter(it -> commands.permits(it, context))
                 .map(it -> commands.definition(it).route().may());
+    }
+
+    private RoundView.@Nullable ChoiceView unopenedChoice(Item item, boolean papersClosed) {
+        return ChoiceViews.of(item, candidates.ineligible(item), papersClosed);
     }
 }

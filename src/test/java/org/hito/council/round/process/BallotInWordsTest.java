@@ -17,6 +17,7 @@ import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
 import org.hito.platform.CommunityCalendar;
 import org.junit.jupiter.api.Test;
+import org.springframework.context.support.StaticMessageSource;
 
 /** What stands at each answer of a ballot. */
 class BallotInWordsTest {
@@ -30,7 +31,8 @@ class BallotInWordsTest {
             MINUTES::equals,
             List.of(item ->
                     item.equals(REPORT) ? Map.of(Vote.REJECT, "Rechazar: la iniciativa inicia su cierre") : Map.of()),
-            mock(CommunityCalendar.class));
+            mock(CommunityCalendar.class),
+            new StaticMessageSource());
 
     @Test
     void an_answer_says_what_it_leads_to_and_keeps_its_value() throws IOException {
@@ -45,7 +47,7 @@ class BallotInWordsTest {
     private List<FormOption> options(UUID item) throws IOException {
         try (InputStream form = Objects.requireNonNull(getClass().getResourceAsStream(FILE))) {
             FormSchema ballot = FormSchema.read(FILE, new String(form.readAllBytes(), StandardCharsets.UTF_8));
-            return votes.offered(ballot, item).field("vote").orElseThrow().options();
+            return votes.ballot(ballot, item, false).field("vote").orElseThrow().options();
         }
     }
 }

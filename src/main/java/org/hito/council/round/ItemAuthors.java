@@ -1,0 +1,35 @@
+package org.hito.council.round;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.council.item.Item;
+import org.hito.initiative.Initiatives;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/** Finds the people who never vote on an item: its submitter, the initiative's directors and the project's authors. */
+@Component
+class ItemAuthors {
+
+    private final Initiatives initiatives;
+    private final ObjectProvider<AuthorsOfProject> projects;
+
+    ItemAuthors(Initiatives initiatives, ObjectProvider<AuthorsOfProject> projects) {
+        this.initiatives = initiatives;
+        this.projects = projects;
+    }
+
+    Set<UUID> of(Item item) {
+        Set<UUID> authors = new HashSet<>(Set.of(item.submitter()));
+        UUID initiative = item.initiative();
+        if (initiative != null) {
+            authors.addAll(initiatives.get(initiative).directors());
+        }
+        UUID project = item.project();
+        if (project != null) {
+            projects.forEach(it -> authors.addAll(it.authorsOf(project)));
+        }
+        return authors;
+    }
+}

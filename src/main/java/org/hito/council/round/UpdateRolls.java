@@ -1,0 +1,124 @@
+package org.hito.council.round;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.council.body.SeatsChanged;
+import org.hito.workflow.task.Notices;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Keeps open rounds in step with their body. The uncast vote of a seat passes to its current holder and substitute, with its task.
+ * A seat that has voted or is recused keeps the names under which that happened.
+ */
+@Component
+class UpdateRolls {
+
+    private final RoundTable rounds;
+    private final RoundWriter writer;
+    private final ItemAuthors authors;
+    private final WithdrawCandidates withdrawCandidates;
+    private final RoundToken token;
+    private final CouncilTrail trail;
+    private final Notices notices;
+    private final ApplicationEventPublisher events;
+
+    UpdateRolls(
+            RoundTable rounds,
+            RoundWriter writer,
+            ItemAuthors authors,
+            WithdrawCandidates withdrawCandidates,
+            RoundToken token,
+            CouncilTrail trail,
+            Notices notices,
+            ApplicationEventPublisher events) {
+        this.rounds = rounds;
+        this.writer = writer;
+        this.authors = authors;
+        this.withdrawCandidates = withdrawCandidates;
+        this.token = token;
+        this.trail = trail;
+        this.notices = notices;
+        this.events = events;
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(SeatsChanged event) {
+        rounds.openIn(event.body()).stream()
+                .filter(it -> it.item().choice() != null || !outdated(it).isEmpty())
+                .map(it -> rounds.lock(it.id()))
+                .filter(Round::open)
+                .forEach(this::update);
+    }
+
+    private void update(Round round) {
+        Set<UUID> excluded = excluded(round);
+        for (RollSeat before : outdated(round)) {
+            RollSeat after = before.following(round.rule().substitutes(), excluded);
+            if (!after.equals(before)) {
+                pass(round, before, after);
+            }
+        }
+        if (withdrawCandidates.from(round)) {
+            notifyVoters(round);
+        }
+    }
+
+    private static List<RollSeat> outdated(Round round) {
+        return round.roll().stream()
+                .filter(it ->
+                        !it.following(round.rule().substitutes(), Set.of()).equals(it))
+                .toList();
+    }
+
+    /** Nobody votes on their own item, despite a conflict of interest, or for a second seat. */
+    private Set<UUID> excluded(Round round) {
+        Set<UUID> excluded = new HashSet<>(authors.of(round.item()));
+        round.roll().stream()
+                .filter(it -> it.hasCast() || it.recused())
+                .forEach(it -> excluded.addAll(it.representatives()));
+        rounds.of(round.item().id()).stream()
+                .filter(it -> it.number() == round.number() - 1)
+                .findFirst()
+                .or(() -> rounds.lastOnMatter(round.item()))
+                .ifPresent(earlier -> excluded.addAll(earlier.lastingConflicts().keySet()));
+        return excluded;
+    }
+
+    private void pass(Round round, RollSeat before, RollSeat after) {
+        round.put(after);
+        writer.pass(round, after);
+        trail.rollChanged(round, after);
+        token.seatPassed(round.item().id(), after);
+        List<UUID> newVoters = after.representatives().stream()
+                .filter(it -> !before.representatives().contains(it))
+                .toList();
+        if (!newVoters.isEmpty()) {
+            events.publishEvent(new VotePassed(round.id(), round.item().id(), newVoters));
+        }
+    }
+
+    /** Everyone who has voted is notified, so that the notice reveals no ballot. */
+    private void notifyVoters(Round round) {
+        Set<String> voters = round.roll().stream()
+                .filter(RollSeat::voted)
+                .flatMap(seat -> Stream.ofNullable(seat.voter()).filter(seat::admits))
+                .map(it -> Notices.key("owner", it))
+                .collect(Collectors.toSet());
+        notices.putLatest(
+                voters,
+                "council.ballot-shortened",
+                Map.of("title", round.item().title()),
+                "/rounds/" + round.id(),
+                round.deadline());
+    }
+}
