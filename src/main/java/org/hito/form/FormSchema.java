@@ -184,6 +184,22 @@ public final class FormSchema {
         return new FormSchema(module, copy);
     }
 
+    /** The same form without these fields. Paths that the form does not have are ignored. */
+    public FormSchema without(String... paths) {
+        ObjectNode copy = json();
+        for (String path : paths) {
+            SchemaEdits.component(copy.path("components"), "", path).ifPresent(field -> remove(copy, field));
+        }
+        return new FormSchema(module, copy);
+    }
+
+    private static void remove(JsonNode parent, JsonNode field) {
+        if (parent.path("components") instanceof ArrayNode children) {
+            children.removeIf(field::equals);
+            children.forEach(child -> remove(child, field));
+        }
+    }
+
     /** The same form with one more text to write, before all others and in a part of its own. */
     public FormSchema asking(AskedBeside question) {
         ObjectNode copy = json();

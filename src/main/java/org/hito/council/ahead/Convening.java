@@ -6,7 +6,7 @@ import org.hito.council.body.Body;
 import org.hito.council.session.SessionAccess;
 import org.springframework.stereotype.Component;
 
-/** Bodies that the reader of a page may call to a session, as {@code @convening}. */
+/** Deciding bodies that the reader of a page may call to a session, as {@code @convening}. */
 @Component("convening")
 public class Convening {
 
@@ -19,6 +19,6 @@ public class Convening {
     }
 
     public List<Body> bodies() {
-        return bodies.all().stream().filter(access::convenes).toList();
+        return bodies.all().stream().filter(it -> !it.advisory() && access.convenes(it)).toList();
     }
 }

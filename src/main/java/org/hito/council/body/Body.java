@@ -16,4 +16,10 @@ public record Body(
         CouncilRule rule,
         int ruleVersion,
         @Nullable UUID initiative,
-        boolean demo) {}
+        boolean demo) {
+
+    /** An advisory council meets and recommends, but never votes. */
+    public boolean advisory() {
+        return kind == BodyKind.ADVISORY_COUNCIL;
+    }
+}

@@ -107,7 +107,7 @@ public class AskToChoose
 
     @Override
     public Permission permission(Body body) {
-        return Permission.granted().unless(!access.convenes(body), () -> new NotAllowed("problem.not-convening"));
+        return access.convening(body).unless(body.advisory(), () -> new NotAllowed("problem.advisers-do-not-vote"));
     }
 
     @Override

@@ -112,7 +112,14 @@ class ComposeDraft {
         if (wording == null) {
             return record;
         }
-        List<Part> agreed = tasks.isEmpty() ? List.of() : List.of(words.agreed(tasks, point.number()));
+        List<Part> agreed = new ArrayList<>();
+        if (!wording.recommendations().isEmpty()) {
+            List<String> lines = wording.recommendations().lines().toList();
+            agreed.add(new Part(3, words.say("recommendations"), List.of(), lines, null, point.number()));
+        }
+        if (!tasks.isEmpty()) {
+            agreed.add(words.agreed(tasks, point.number()));
+        }
         List<String> discussed = wording.discussed()
                 .lines()
                 .map(String::strip)

@@ -16,7 +16,7 @@ class DraftTable {
 
     private static final String POINTS =
             """
-            SELECT p.id, p.minutes, p.number, p.place, w.id AS wording, w.ordinal, w.title, w.discussed, w.written_by, w.written_at
+            SELECT p.id, p.minutes, p.number, p.place, w.id AS wording, w.ordinal, w.title, w.discussed, w.recommendations, w.written_by, w.written_at
             FROM council_draft_point p
             LEFT JOIN LATERAL (SELECT * FROM council_draft_wording WHERE point = p.id ORDER BY ordinal DESC LIMIT 1) w ON true
             """;
@@ -88,8 +88,8 @@ class DraftTable {
     void word(UUID point, DraftPoint.Wording wording) {
         jdbc.sql(
                         """
-                        INSERT INTO council_draft_wording (id, point, ordinal, title, discussed, written_by, written_at)
-                        VALUES (?, ?, ?, ?, ?, ?, ?)
+                        INSERT INTO council_draft_wording (id, point, ordinal, title, discussed, recommendations, written_by, written_at)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?)
                         """)
                 .params(
                         wording.id(),
@@ -97,6 +97,7 @@ class DraftTable {
                         wording.ordinal(),
                         wording.title(),
                         wording.discussed(),
+                        wording.recommendations(),
                         wording.by(),
                         Timestamp.from(wording.at()))
                 .update();
@@ -126,6 +127,7 @@ class DraftTable {
                         row.getInt("ordinal"),
                         row.getString("title"),
                         row.getString("discussed"),
+                        row.getString("recommendations"),
                         row.getObject("written_by", UUID.class),
                         row.getTimestamp("written_at").toInstant());
     }

@@ -75,12 +75,10 @@ public class MinutesAccess {
                 || (minutes.session() != null && table.isOfTenure(minutes.id(), person.id()));
     }
 
-    /** Bodies whose minutes the person reads, for a seat or as a secretary of what they decide. */
+    /** Bodies whose minutes the person reads, as a member or because they work for the body. */
     Set<UUID> bodies(PersonView person) {
         Set<UUID> ids = new HashSet<>(access.bodiesOf(person.id()));
-        if (person.has(Role.SECRETARY)) {
-            ids.addAll(sessions.keptBy(person.id()));
-        }
+        ids.addAll(sessions.servedBy(person));
         return ids;
     }
 

@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Asks a body to approve minutes at a session. */
+/** Asks a body to approve minutes at a session. An advisory council does not vote, so it is never asked. */
 @Component
 class MinutesForAgenda implements LastMinutes {
 
@@ -62,6 +62,7 @@ class MinutesForAgenda implements LastMinutes {
                 .sql(
                         """
                         SELECT id FROM council_minutes m WHERE body = ? AND status = 'DRAFT'
+                          AND (SELECT kind FROM council_body WHERE id = m.body) <> 'ADVISORY_COUNCIL'
                           AND NOT EXISTS (SELECT 1 FROM council_minutes_point p WHERE p.minutes = m.id AND p.open) ORDER BY number
                         """)
                 .param(body)

@@ -1,5 +1,7 @@
 package org.hito.council.minutes;
 
+import org.hito.council.body.Body;
+import org.hito.council.body.Bodies;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -22,13 +24,16 @@ class PeopleOfPoint {
     private final AgreeTasks agreed;
     private final Team team;
     private final People people;
+    private final Bodies bodies;
 
-    PeopleOfPoint(DraftReaders readers, SessionRecords sessions, AgreeTasks agreed, Team team, People people) {
+    PeopleOfPoint(DraftReaders readers, SessionRecords sessions, AgreeTasks agreed, Team team, People people,
+            Bodies bodies) {
         this.readers = readers;
         this.sessions = sessions;
         this.agreed = agreed;
         this.team = team;
         this.people = people;
+        this.bodies = bodies;
     }
 
     /** By name; somebody who has left stays as long as the minutes name them. */
@@ -43,6 +48,10 @@ class PeopleOfPoint {
                             .distinct()
                             .toList())
                     .forEach(it -> all.add(it.person()));
+        }
+        Body body = bodies.get(minutes.body());
+        if (body.advisory() && body.initiative() != null) {
+            team.of(body.initiative()).forEach(it -> all.add(it.person()));
         }
         Set<UUID> named = new HashSet<>();
         agreed.of(minutes.id()).stream()

@@ -1,5 +1,6 @@
 package org.hito.council.minutes;
 
+import org.hito.council.body.Bodies;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,7 @@ import tools.jackson.databind.node.ObjectNode;
 public class WordPoint implements FormCommand<MinutesContext, DraftId>, SubjectLoader<MinutesContext> {
 
     private static final String BY_POINT_ID = "byPointId";
+    private static final String RECOMMENDATIONS = "recommendations";
 
     private final StartDrafts drafts;
     private final DraftDesk desk;
@@ -66,6 +68,7 @@ public class WordPoint implements FormCommand<MinutesContext, DraftId>, SubjectL
     private final PointComments comments;
     private final CurrentActor currentActor;
     private final Clock clock;
+    private final Bodies bodies;
 
     WordPoint(
             StartDrafts drafts,
@@ -78,7 +81,8 @@ public class WordPoint implements FormCommand<MinutesContext, DraftId>, SubjectL
             MinutesContext.Loader loader,
             PointComments comments,
             CurrentActor currentActor,
-            Clock clock) {
+            Clock clock,
+            Bodies bodies) {
         this.drafts = drafts;
         this.desk = desk;
         this.table = table;
@@ -90,6 +94,7 @@ public class WordPoint implements FormCommand<MinutesContext, DraftId>, SubjectL
         this.comments = comments;
         this.currentActor = currentActor;
         this.clock = clock;
+        this.bodies = bodies;
     }
 
     @Override
@@ -139,6 +144,9 @@ public class WordPoint implements FormCommand<MinutesContext, DraftId>, SubjectL
         ObjectNode data = json.createObjectNode().put("title", desk.called(point, LocaleContextHolder.getLocale()));
         if (point.wording() != null) {
             data.put("discussed", point.wording().discussed());
+            if (!point.wording().recommendations().isEmpty()) {
+                data.put(RECOMMENDATIONS, point.wording().recommendations());
+            }
         }
         List<PersonView> all = people.of(context.minutes());
         Map<UUID, String> usernames = all.stream().collect(Collectors.toMap(PersonView::id, PersonView::username));
@@ -158,7 +166,10 @@ public class WordPoint implements FormCommand<MinutesContext, DraftId>, SubjectL
 
     /** Each wording has its own saved draft. The form API takes the wording from the topic that its caller sends. */
     @Override
-    public Handed adjust(Handed form, MinutesContext context) {
+    public Handed adjust(Handed complete, MinutesContext context) {
+        Handed form = bodies.get(context.minutes().body()).advisory()
+                ? complete
+                : complete.offering(complete.schema().without(RECOMMENDATIONS));
         if (context.target().variables().containsKey(BY_POINT_ID)) {
             return form;
         }
@@ -212,11 +223,17 @@ public class WordPoint implements FormCommand<MinutesContext, DraftId>, SubjectL
     private void save(Minutes minutes, DraftPoint point, WordPointForm form) {
         String title = desk.typed(point, form.title().strip());
         String discussed = Objects.requireNonNullElse(form.discussed(), "").strip();
+        String recommendations = Objects.requireNonNullElse(form.recommendations(), "")
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .collect(Collectors.joining("\n"));
         List<WordPointForm.Row> rows = Objects.requireNonNullElse(form.tasks(), List.of());
         boolean tasksChanged = agree.execute(
                 minutes, point.number(), rows.stream().map(this::agreed).toList());
         DraftPoint.Wording last = point.wording();
-        boolean same = title.equals(desk.title(point)) && discussed.equals(last == null ? "" : last.discussed());
+        boolean same = title.equals(desk.title(point)) && discussed.equals(last == null ? "" : last.discussed())
+                && recommendations.equals(last == null ? "" : last.recommendations());
         // Saving an unchanged text still counts as an answer to open comments.
         if (!tasksChanged && same && !hasOpenComments(point)) {
             return;
@@ -228,12 +245,13 @@ public class WordPoint implements FormCommand<MinutesContext, DraftId>, SubjectL
                         last == null ? 1 : last.ordinal() + 1,
                         title,
                         discussed,
+                        recommendations,
                         currentActor.person(),
                         clock.instant()));
         desk.follow(
                 minutes,
                 RewordMinutes.Change.WORDED,
-                Map.of("point", point.number(), "title", title, "text", discussed));
+                Map.of("point", point.number(), "title", title, "text", discussed, RECOMMENDATIONS, recommendations));
     }
 
     private boolean hasOpenComments(DraftPoint point) {

@@ -1,5 +1,6 @@
 package org.hito.council.session;
 
+import org.hito.council.body.Bodies;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,7 @@ class AgendaPoints {
     private final OpenItem openItem;
     private final Moments moments;
     private final MessageSource texts;
+    private final Bodies bodies;
 
     AgendaPoints(
             AgendaItems items,
@@ -37,7 +39,8 @@ class AgendaPoints {
             OwnWords words,
             OpenItem openItem,
             Moments moments,
-            MessageSource texts) {
+            MessageSource texts,
+            Bodies bodies) {
         this.items = items;
         this.proposals = proposals;
         this.lastMinutes = lastMinutes;
@@ -45,6 +48,7 @@ class AgendaPoints {
         this.openItem = openItem;
         this.moments = moments;
         this.texts = texts;
+        this.bodies = bodies;
     }
 
     /** With an item in the place of each one that is of minutes, which the body is asked to approve. */
@@ -105,7 +109,9 @@ class AgendaPoints {
 
     /** Submitted by the secretary, who does not vote, so that whoever convenes keeps the vote of the own seat. */
     List<Entry> added(UUID body, UUID secretary, List<Other> others) {
+        boolean advisory = !others.isEmpty() && bodies.get(body).advisory();
         return others.stream()
+                .map(other -> advisory ? other.withoutVote() : other)
                 .map(other -> new Entry(added(body, secretary, other), other))
                 .toList();
     }

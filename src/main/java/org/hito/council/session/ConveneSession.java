@@ -146,6 +146,10 @@ public class ConveneSession {
             public Other(String title, String text) {
                 this(title, text, false);
             }
+
+            Other withoutVote() {
+                return new Other(title, text, true, true, before, last, presenter, minutes, false);
+            }
         }
     }
 

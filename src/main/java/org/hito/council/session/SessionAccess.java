@@ -1,5 +1,7 @@
 package org.hito.council.session;
 
+import java.util.Comparator;
+import org.hito.initiative.Team;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,7 +12,6 @@ import java.util.stream.Stream;
 import org.hito.audit.record.SearchScope;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
-import org.hito.council.body.BodyKind;
 import org.hito.council.body.Position;
 import org.hito.council.round.RoundList;
 import org.hito.identity.People;
@@ -27,7 +28,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Who sees a session: its body, its secretary, the secretaries of what the body decides, and the auditor; for anybody else it
- * does not exist. The chair and the secretary run it.
+ * does not exist. The chair and the secretary run it. The team of an initiative also sees and runs the sessions of its advisory council.
  */
 @Component
 public class SessionAccess {
@@ -40,6 +41,8 @@ public class SessionAccess {
     private final People people;
     private final CurrentActor currentActor;
     private final Past past;
+    private final ServedBodies served;
+    private final Team team;
 
     SessionAccess(
             SessionTable table,
@@ -49,7 +52,9 @@ public class SessionAccess {
             InitiativeAccess access,
             People people,
             CurrentActor currentActor,
-            Past past) {
+            Past past,
+            ServedBodies served,
+            Team team) {
         this.table = table;
         this.bodies = bodies;
         this.rounds = rounds;
@@ -58,6 +63,8 @@ public class SessionAccess {
         this.people = people;
         this.currentActor = currentActor;
         this.past = past;
+        this.served = served;
+        this.team = team;
     }
 
     /** The session, if the acting person sees it. */
@@ -88,7 +95,8 @@ public class SessionAccess {
         boolean regularChair = chairs(session.body());
         boolean regularSecretary = session.secretary().equals(person) && takesMinutes(people.current(), session);
         Officers serving = session.started() == null ? Officers.NONE : session.officers();
-        boolean keeps = serving.current(Office.SECRETARY).map(person::equals).orElse(regularSecretary);
+        boolean keeps = serving.current(Office.SECRETARY).map(person::equals).orElse(regularSecretary)
+                || isAdvisedBy(session.body());
         boolean chairs = serving.current(Office.CHAIR).map(person::equals).orElse(regularChair);
         boolean runs = (keeps || chairs) && session.status().ahead();
         return new SessionStanding(
@@ -122,23 +130,35 @@ public class SessionAccess {
                 .anyMatch(it -> it.heldBy(person) || it.standsIn(person));
     }
 
-    /** May the acting person call the body to a session? Its chair, and a secretary of what it decides. */
+    /** The initiative's team convenes an advisory council. Other bodies are convened by their chair or a secretary. */
     public boolean convenes(Body body) {
-        return body.kind() != BodyKind.ADVISORY_COUNCIL
-                && (chairs(body.id()) || isSecretaryOf(people.current(), body.id()));
+        return (!body.advisory() && chairs(body.id())) || served.mayConvene(people.current(), body.id());
     }
 
     /** The permission to convene the body and to manage its saved agendas. */
     public Permission convening(Body body) {
-        return Permission.granted().unless(!convenes(body), () -> new NotAllowed("problem.not-convening"));
+        String problem = body.advisory() ? "problem.not-convening-advisers" : "problem.not-convening";
+        return Permission.granted().unless(!convenes(body), () -> new NotAllowed(problem));
     }
 
     /** Who can keep a session of the body: secretaries of what it decides, or any secretary where there are none. */
     public List<PersonView> secretaries(UUID body) {
         List<PersonView> all = people.having(Role.SECRETARY);
         List<PersonView> own =
-                all.stream().filter(it -> isSecretaryOf(it, body)).toList();
+                all.stream().filter(it -> serves(it, body)).toList();
         return own.isEmpty() ? all : own;
+    }
+
+    /** Who can take the minutes of a session. For an advisory council this is anyone on the team, the secretary first. */
+    public List<PersonView> minuteTakers(Body body) {
+        if (!body.advisory()) {
+            return secretaries(body.id());
+        }
+        return people.all(Set.copyOf(advisedTeam(body))).values().stream()
+                .filter(PersonView::enabled)
+                .sorted(Comparator.comparing((PersonView it) -> !it.has(Role.SECRETARY))
+                        .thenComparing(PersonView::displayName))
+                .toList();
     }
 
     /** Whether the person is one of {@link #secretaries}; for others than secretaries nobody is looked up. */
@@ -147,25 +167,36 @@ public class SessionAccess {
                 && secretaries(body).stream().anyMatch(it -> it.id().equals(person));
     }
 
-    /** Bodies whose sessions the person sees for the part taken in what they decide. */
-    public Set<UUID> keptBy(UUID person) {
-        return table.keptBy(person);
+    /** The bodies whose sessions and minutes the person reads without holding a seat. */
+    public Set<UUID> servedBy(PersonView person) {
+        return served.of(person);
     }
 
-    /** The secretaries of the initiatives that the body decides on. */
-    Stream<UUID> ownSecretaries(UUID body) {
-        return table.secretariesOf(body).stream();
+    /** The secretaries of the initiatives that the body decides on, or the team that it advises. */
+    Stream<UUID> ownSecretaries(UUID id) {
+        Body body = bodies.get(id);
+        return body.advisory() ? advisedTeam(body).stream() : table.secretariesOf(id).stream();
     }
 
-    /** Whether a person without a seat can be the secretary. In an advisory council, the one who was named needs no role. */
+    /** Whether a person without a seat can be the secretary. */
     boolean takesMinutes(PersonView person, Session session) {
-        return person.has(Role.SECRETARY)
-                || (session.secretary().equals(person.id())
-                        && bodies.get(session.body()).kind() == BodyKind.ADVISORY_COUNCIL);
+        return person.has(Role.SECRETARY) || advisedTeam(bodies.get(session.body())).contains(person.id());
     }
 
-    private boolean isSecretaryOf(PersonView person, UUID body) {
-        return person.has(Role.SECRETARY) && keptBy(person.id()).contains(body);
+    /** Empty unless the body is an advisory council. */
+    private List<UUID> advisedTeam(Body body) {
+        UUID initiative = body.initiative();
+        return !body.advisory() || initiative == null
+                ? List.of()
+                : team.of(initiative).stream().map(Team.Member::person).distinct().toList();
+    }
+
+    private boolean serves(PersonView person, UUID body) {
+        return served.of(person).contains(body);
+    }
+
+    private boolean isAdvisedBy(UUID body) {
+        return bodies.get(body).advisory() && serves(people.current(), body);
     }
 
     private Session seen(Session session) {
@@ -183,13 +214,13 @@ public class SessionAccess {
                 || session.seatFor(id).isPresent()
                 || (session.started() != null && session.officers().include(id))
                 || access.bodiesOf(id).contains(session.body())
-                || isSecretaryOf(person, session.body());
+                || serves(person, session.body());
     }
 
     /** The SQL condition that the user sees the session {@code it}. */
     public String searchCondition(SearchScope scope) {
         PersonView person = people.current();
-        Set<UUID> kept = person.has(Role.SECRETARY) ? keptBy(person.id()) : Set.of();
+        Set<UUID> kept = served.of(person);
         scope.bind(it -> it.param("keptBodies", kept.toArray(UUID[]::new)));
         return """
                 it.secretary = :person OR it.body = ANY (:bodies) OR it.body = ANY (:keptBodies)

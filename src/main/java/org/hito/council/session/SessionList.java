@@ -73,7 +73,7 @@ public class SessionList {
     }
 
     private Set<UUID> bodiesOf(PersonView person) {
-        Set<UUID> kept = person.has(Role.SECRETARY) ? sessions.keptBy(person.id()) : Set.of();
+        Set<UUID> kept = sessions.servedBy(person);
         return Stream.concat(access.bodiesOf(person.id()).stream(), kept.stream())
                 .collect(Collectors.toUnmodifiableSet());
     }

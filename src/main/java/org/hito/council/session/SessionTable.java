@@ -9,11 +9,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import org.hito.council.item.ItemKind;
 import org.hito.platform.NotFound;
-import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.hito.platform.StoredWord;
 import org.jspecify.annotations.Nullable;
@@ -52,20 +50,6 @@ class SessionTable {
                 .orElseThrow(() -> new NotFound("problem.session-not-found"));
         return get(id);
     }
-
-    /** Bodies that decide about an initiative whose secretary the person is. */
-    Set<UUID> keptBy(UUID person) {
-        return ReadOnce.read(new KeptBy(person), () -> jdbc.sql(
-                        """
-                        SELECT b.id FROM council_body b WHERE EXISTS (SELECT 1 FROM initiative_view i JOIN hito_past.team_today t
-                          ON t.initiative = i.id AND t.person = ? AND t.role = 'SECRETARY' WHERE i.body = b.id)
-                        """)
-                .param(person)
-                .query(UUID.class)
-                .set());
-    }
-
-    private record KeptBy(UUID person) {}
 
     List<UUID> secretariesOf(UUID body) {
         return jdbc.sql(

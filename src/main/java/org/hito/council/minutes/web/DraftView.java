@@ -36,6 +36,7 @@ public record DraftView(
             int place,
             String title,
             @Nullable String discussed,
+            List<String> recommendations,
             @Nullable WordingView wording,
             List<AgreedView> tasks,
             List<CommentView> comments,

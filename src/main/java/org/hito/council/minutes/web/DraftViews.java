@@ -106,6 +106,7 @@ class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
                 it.place(),
                 desk.called(it, LocaleContextHolder.getLocale()),
                 wording == null || wording.discussed().isEmpty() ? null : wording.discussed(),
+                wording == null ? List.of() : wording.recommendations().lines().toList(),
                 wording == null ? null : wording(wording, names.get(wording.by())),
                 tasks.stream()
                         .filter(task -> task.point() == it.number())

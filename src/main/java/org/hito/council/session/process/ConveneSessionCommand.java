@@ -1,5 +1,7 @@
 package org.hito.council.session.process;
 
+import java.util.HashMap;
+import java.util.Comparator;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.ArrayList;
@@ -123,6 +125,7 @@ public class ConveneSessionCommand
                 bodies.all().stream()
                         .filter(it -> wanted == null || it.id().equals(wanted))
                         .filter(access::convenes)
+                        .sorted(Comparator.comparing(Body::advisory))
                         .toList(),
                 named.map(NamedAgenda::agenda).orElse(null));
     }
@@ -161,6 +164,7 @@ public class ConveneSessionCommand
         }
         Optional.ofNullable(convenable.agenda())
                 .or(() -> usual.of(body.id()))
+                .or(() -> body.advisory() ? Optional.of(advisoryAgenda()) : Optional.empty())
                 .ifPresent(it -> propose(it, waiting, data));
         return new FormPrefill(
                 data,
@@ -183,14 +187,30 @@ public class ConveneSessionCommand
                 help(body));
     }
 
+    /** The subjects that the method gives to an advisory council. */
+    private UsualAgenda advisoryAgenda() {
+        ArrayNode points = json.createArrayNode();
+        Stream.of("advisory.agenda.plan", "advisory.agenda.indicators", "advisory.agenda.strategy")
+                .map(key -> texts.getMessage(key, null, LocaleContextHolder.getLocale()))
+                .forEach(title -> points.addObject().put("title", title));
+        return new UsualAgenda(points, true);
+    }
+
     /** What the rule asks for, and where nobody is told by mail, what members see instead. */
     private Map<String, String> help(Body body) {
         Locale language = LocaleContextHolder.getLocale();
         String days = texts.getMessage(
                 "council.session.notice-days", new Object[] {body.rule().noticeDays()}, language);
-        return words.byMail()
-                ? Map.of("date", days)
-                : Map.of("date", days, "notice", texts.getMessage("council.session.no-mail", null, language));
+        Map<String, String> help = new HashMap<>(Map.of("date", days));
+        if (!words.byMail()) {
+            help.put("notice", texts.getMessage("council.session.no-mail", null, language));
+        }
+        if (body.advisory()) {
+            help.put("items", texts.getMessage("advisory.convene.items", null, language));
+            help.put("others", texts.getMessage("advisory.convene.others", null, language));
+            help.put("others.text", texts.getMessage("advisory.convene.text", null, language));
+        }
+        return help;
     }
 
     /** What the body has on each agenda, except what still waits from the last one. */
@@ -221,14 +241,14 @@ public class ConveneSessionCommand
 
     /** A secretary who convenes keeps the session; a chair names who does. Whoever presides does not keep it too. */
     private List<PersonView> secretaries(Body body) {
-        List<PersonView> everybody = access.secretaries(body.id());
+        List<PersonView> everybody = access.minuteTakers(body);
         List<PersonView> free = everybody.stream()
                 .filter(it -> !access.presides(body.id(), it.id()))
                 .toList();
         List<PersonView> all = free.isEmpty() ? everybody : free;
         UUID me = people.current().id();
         List<PersonView> self = all.stream().filter(it -> it.id().equals(me)).toList();
-        return self.isEmpty() ? all : self;
+        return self.isEmpty() || body.advisory() ? all : self;
     }
 
     @Override
@@ -312,7 +332,8 @@ public class ConveneSessionCommand
         }
         for (int i = 0; i < others.size(); i++) {
             Answers other = others.get(i);
-            if (!other.data().path("heard").asBoolean(false)
+            if (!body.advisory()
+                    && !other.data().path("heard").asBoolean(false)
                     && words(other.text("text").orElse(null)).isEmpty()) {
                 errors.add(new FieldError("others[" + i + "].text", "required", Map.of("kind", "asked-or-heard")));
             }

@@ -88,7 +88,7 @@ class SessionFormPages {
     String convene(@PathVariable String id, @PathVariable(required = false) @Nullable String agenda, Model model) {
         UUID body = Ids.of(id);
         UUID chosen = agenda == null ? null : agendas.get(id, agenda).id();
-        return page.blank(around(body, chosen, model), form(chosen == null ? body : chosen), model);
+        return page.blank(around(body, chosen, model), form(body, chosen), model);
     }
 
     @PostMapping({"/bodies/{id}/sessions/new", "/bodies/{id}/sessions/new/{agenda}"})
@@ -100,7 +100,7 @@ class SessionFormPages {
             RedirectAttributes flash) {
         UUID body = Ids.of(id);
         UUID chosen = agenda == null ? null : agendas.get(id, agenda).id();
-        return page.sent(around(body, chosen, model), form(chosen == null ? body : chosen), request, model, data -> {
+        return page.sent(around(body, chosen, model), form(body, chosen), request, model, data -> {
             SessionId session = forms.submit(ConveneSessionCommand.class, body, data);
             flash.addFlashAttribute("notice", "council.session.convened");
             return "redirect:/sessions/" + session.id();
@@ -111,12 +111,15 @@ class SessionFormPages {
     @PostMapping({"/bodies/{id}/sessions/new/fields", "/bodies/{id}/sessions/new/{agenda}/fields"})
     String fields(@PathVariable String id, @RequestParam MultiValueMap<String, String> params, Model model) {
         UUID body = Ids.of(id);
-        return page.fields(around(body, null, model), form(body), params, model);
+        return page.fields(around(body, null, model), form(body, null), params, model);
     }
 
-    /** The page offers only the oldest waiting items. */
-    private Handed form(UUID bodyOrAgenda) {
-        return matters.onPage(forms.form(ConveneSessionCommand.class, bodyOrAgenda), "items");
+    /** The page offers only the oldest waiting items, and no voting options for an advisory council. */
+    private Handed form(UUID body, @Nullable UUID agenda) {
+        Handed form = matters.onPage(forms.form(ConveneSessionCommand.class, agenda == null ? body : agenda), "items");
+        return bodies.get(body).advisory()
+                ? form.offering(form.schema().without("others.heard", "others.onlyInSession", "others.secret"))
+                : form;
     }
 
     @TodayOnly
