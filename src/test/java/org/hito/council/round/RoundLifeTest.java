@@ -69,8 +69,8 @@ class RoundLifeTest {
         assertThat(scene.tokens(council)).contains("UserTask_VoteOnMilestone");
         assertThat(scene.trail(council)).containsExactly("council.item-submitted", "council.round-opened");
         scene.run(council.admin(), () -> councils.vacate(council.seats().get(3)));
-        scene.vote(council, 3, APPROVE);
-        assertThat(scene.last(council).tally().cast()).isEqualTo(1);
+        assertThatThrownBy(() -> scene.vote(council, 3, APPROVE)).isInstanceOf(NotAllowed.class);
+assertThat(scene.last(council).tally().seats()).isEqualTo(7);
     }
 
     @Test

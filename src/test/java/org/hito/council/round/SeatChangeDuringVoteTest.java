@@ -1,0 +1,181 @@
+package org.hito.council.round;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.patch;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
+
+import com.jayway.jsonpath.JsonPath;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.audit.Difference;
+import org.hito.audit.RecordCheck;
+import org.hito.council.body.SeatsChanged;
+import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.rule.Rules;
+import org.hito.council.rule.Vote;
+import org.hito.council.session.SessionClient;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.MovableClock;
+import org.hito.testing.CouncilCommands;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+@HitoTest
+class SeatChangeDuringVoteTest {
+
+    private static final String APPROVE = "{\"data\":{\"vote\":\"APPROVE\"}}";
+
+    @Autowired CouncilScene scene;
+    @Autowired SessionClient client;
+    @Autowired CouncilCommands councils;
+    @Autowired CommunityCalendar calendar;
+    @Autowired MovableClock clock;
+    @Autowired RecordCheck records;
+    @Autowired RoundList rounds;
+    @Autowired JdbcClient jdbc;
+
+    private Before council;
+    private String round;
+
+    @BeforeEach
+    void openVote() {
+        council = scene.council(5, Rules.withSubstitutes(), List.of());
+        round = "/api/rounds/" + scene.last(council).id();
+    }
+
+    @AfterEach
+    void no_change_raises_a_tamper_alarm() {
+        assertThat(differences()).isEmpty();
+    }
+
+    @Test
+    void the_successor_casts_the_deciding_vote() {
+        for (int member = 0; member < 4; member++) {
+            scene.vote(council, member, member < 2 ? Vote.APPROVE : Vote.REJECT);
+        }
+        UUID former = council.members().get(4);
+        UUID successor = replace(4);
+
+        assertThat(client.tasks(former)).isEmpty();
+        assertThat(rounds.openTo(former, 5)).isEmpty();
+        assertThat(client.tasks(successor)).containsExactly("vote-on-milestone");
+        assertThat(rounds.openTo(successor, 5)).hasSize(1);
+        ballot(404, former);
+        String decided = ballot(200, successor);
+
+        assertThat(JsonPath.<String>read(decided, "$.outcome")).isEqualTo("APPROVED");
+        assertThat(JsonPath.<Map<String, Object>>read(decided, "$.roll[4]")).containsEntry("name", "successor").containsEntry("predecessor", "member4");
+    }
+
+    @Test
+    void a_cast_ballot_stands_and_nobody_can_change_it() {
+        scene.vote(council, 1, Vote.REJECT);
+        UUID former = council.members().get(1);
+        UUID successor = replace(1);
+
+        assertThat(ballot(403, successor)).contains("Su puesto ya había votado");
+        ballot(403, former);
+        client.refused(403, former, post(round + "/recusals"), "{}");
+
+        assertThat(scene.last(council).roll().get(1).voter()).isEqualTo(former);
+        assertThat(scene.last(council).tally().count(Vote.REJECT)).isEqualTo(1);
+    }
+
+    @Test
+    void the_powers_of_a_chair_who_has_voted_pass_to_the_successor() {
+        scene.vote(council, 0, Vote.APPROVE);
+        UUID successor = replace(0);
+
+        client.refused(403, council.chair(), post(round + "/close"), "{}");
+        client.ok(successor, post(round + "/close"), "{}");
+
+        assertThat(scene.rounds(council).get(0).end().by()).isEqualTo(EndedBy.CHAIR);
+    }
+
+    @Test
+    void a_member_who_moves_to_another_seat_does_not_vote_twice() {
+        UUID member = council.members().get(1);
+        scene.vote(council, 1, Vote.APPROVE);
+        replace(1);
+        give(2, member);
+
+        ballot(403, member);
+        assertThat(scene.last(council).tally().cast()).isEqualTo(1);
+    }
+
+    @Test
+    void the_director_does_not_take_over_a_vote_on_the_own_milestone() {
+        give(2, council.director());
+
+        assertThat(ballot(403, council.director())).contains("es parte en el asunto");
+    }
+
+    @Test
+    void a_substitute_does_not_vote_after_the_last_day() {
+        UUID substitute = scene.person("substitute", null);
+        scene.run(council.admin(), () -> councils.giveSubstitute(council.seats().get(1), substitute, calendar.today(), calendar.today()));
+        assertThat(client.tasks(substitute)).hasSize(1);
+
+        clock.advance(Duration.ofDays(1));
+        ballot(403, substitute);
+
+        scene.tell(new SeatsChanged(council.body()));
+        assertThat(client.tasks(substitute)).isEmpty();
+    }
+
+    @Test
+    void a_member_who_becomes_an_auditor_does_not_vote() {
+        UUID member = council.members().get(1);
+        client.ok(council.admin(), patch("/api/people/" + member), "{\"roles\":[\"AUDITOR\"]}");
+
+        ballot(403, member);
+        assertThat(scene.last(council).tally().cast()).isZero();
+    }
+
+    @Test
+    void the_phone_vote_of_a_former_member_does_not_become_a_ballot() {
+        client.ok(scene.secretary(council), post(round + "/phoned-votes"), "{\"seat\":\"%s\",\"vote\":\"APPROVE\"}".formatted(council.seats().get(1)));
+        replace(1);
+
+        client.ok(council.chair(), post(round + "/close"), "{}");
+
+        assertThat(scene.rounds(council).get(0).tally().cast()).isZero();
+    }
+
+    @Test
+    void a_successor_who_is_swapped_in_the_database_is_detected() {
+        UUID successor = replace(1);
+        String swap = "UPDATE council_round_seat SET holder = ? WHERE seat = ?";
+
+        jdbc.sql(swap).params(council.director(), council.seats().get(1)).update();
+        List<Difference> found = differences();
+        jdbc.sql(swap).params(successor, council.seats().get(1)).update();
+
+        assertThat(found).extracting(Difference::field).containsExactly("holder");
+    }
+
+    private UUID replace(int seat) {
+        UUID successor = scene.person("successor", null);
+        give(seat, successor);
+        return successor;
+    }
+
+    private void give(int seat, UUID person) {
+        scene.run(council.admin(), () -> councils.giveSeat(council.seats().get(seat), person, calendar.today()));
+    }
+
+    private String ballot(int status, UUID person) {
+        return client.refused(status, person, put(round + "/ballot"), APPROVE);
+    }
+
+    private List<Difference> differences() {
+        return records.on(round.substring("/api".length()));
+    }
+}
