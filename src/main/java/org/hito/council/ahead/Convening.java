@@ -6,9 +6,11 @@ import org.hito.council.body.Body;
 import org.hito.council.session.SessionAccess;
 import org.springframework.stereotype.Component;
 
-/** Deciding bodies that the reader of a page may call to a session, as {@code @convening}. */
+/** Bodies that the reader of a page may call to a session, as {@code @convening}. */
 @Component("convening")
 public class Convening {
+
+    private static final int MAX_ADVISORY = 8;
 
     private final Bodies bodies;
     private final SessionAccess access;
@@ -18,6 +20,15 @@ public class Convening {
         this.access = access;
     }
 
+    /** The first advisory councils of the user's initiatives. Each initiative also links to its own. */
+    public List<Body> advisory() {
+        return bodies.all().stream()
+                .filter(it -> it.advisory() && access.convenes(it))
+                .limit(MAX_ADVISORY)
+                .toList();
+    }
+
+    /** The bodies that decide. */
     public List<Body> bodies() {
         return bodies.all().stream().filter(it -> !it.advisory() && access.convenes(it)).toList();
     }

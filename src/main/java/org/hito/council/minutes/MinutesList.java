@@ -19,6 +19,10 @@ import org.springframework.stereotype.Component;
 @Component
 public class MinutesList implements MinutesOfSession {
 
+    /** The SQL condition that the current user reads {@code council_minutes m}; {@link #bind} sets its parameters. */
+    static final String READABLE =
+            "(:everything OR m.body = ANY (:bodies) OR :person IN (m.chair, m.secretary) OR %s)".formatted(MinutesTable.OF_TENURE);
+
     private final JdbcClient jdbc;
     private final MinutesTable table;
     private final MinutesAccess minutesAccess;
@@ -44,21 +48,12 @@ public class MinutesList implements MinutesOfSession {
     /** The newest first. */
     public PageOf<Minutes> page(Filter filter, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
-        PersonView person = people.current();
-        var query = jdbc.sql(
-                        """
-                        SELECT id, drafted_at FROM council_minutes m
-                        WHERE (:everything OR body = ANY (:bodies) OR :person IN (chair, secretary) OR %s)
-                        """
-                                        .formatted(MinutesTable.OF_TENURE)
+        var query = bind(jdbc.sql("SELECT id, drafted_at FROM council_minutes m WHERE " + READABLE
                                 + (filter.body() == null ? "" : " AND body = :body")
                                 + (filter.session() == null ? "" : " AND session = :session")
                                 + (filter.status() == null ? "" : " AND status = :status")
                                 + (cursor == null ? "" : " AND (drafted_at, id) < (:at, :id)")
-                                + " ORDER BY drafted_at DESC, id DESC LIMIT :rows")
-                .param("everything", person.has(Role.AUDITOR))
-                .param("bodies", minutesAccess.bodies(person).toArray(UUID[]::new))
-                .param("person", person.id())
+                                + " ORDER BY drafted_at DESC, id DESC LIMIT :rows"))
                 .param("rows", limit + 1);
         query = filter.body() == null ? query : query.param("body", filter.body());
         query = filter.session() == null ? query : query.param("session", filter.session());
@@ -72,6 +67,14 @@ public class MinutesList implements MinutesOfSession {
         List<UUID> ids =
                 query.query((row, n) -> row.getObject("id", UUID.class)).list();
         return PageOf.cut(table.all(ids), limit, it -> Cursor.of(it.draftedAt(), it.id()));
+    }
+
+    JdbcClient.StatementSpec bind(JdbcClient.StatementSpec statement) {
+        PersonView person = people.current();
+        return statement
+                .param("everything", person.has(Role.AUDITOR))
+                .param("bodies", minutesAccess.bodies(person).toArray(UUID[]::new))
+                .param("person", person.id());
     }
 
     /** Those that tell of one of these rounds, a vote in writing or a point of a session, and what corrects them. */

@@ -103,6 +103,21 @@ class MinutesRecords implements RecordDeclaration {
                         of(
                                 "SELECT id AS minutes, body, number, text AS \"text:json\", digest AS beside FROM council_minutes",
                                 this::digests)),
+                new Comparison(
+                                MINUTES,
+                                Set.of(RewordMinutes.Change.WORDED.event()),
+                                List.of(MINUTES, "point"),
+                                List.of("recommendations"),
+                                LAST,
+                                of(
+                                        """
+                                        SELECT p.minutes, m.body, p.number AS point, w.recommendations
+                                        FROM council_minutes m JOIN council_draft_point p ON p.minutes = m.id
+                                        JOIN LATERAL (SELECT recommendations FROM council_draft_wording
+                                                      WHERE point = p.id ORDER BY ordinal DESC LIMIT 1) w ON true
+                                        """),
+                                Comparison.Reading::unlessErased)
+                        .since("recommendations"),
                 // they are drafted once, whatever their words become
                 new Comparison(
                                 MINUTES,

@@ -1,5 +1,6 @@
 package org.hito.council.overview.web;
 
+import org.hito.council.minutes.Recommendations;
 import java.util.List;
 import java.util.UUID;
 import org.hito.command.Commands;
@@ -55,6 +56,7 @@ class BodyPages {
     private static final int CONDITIONS = 10;
     private static final int MINUTES = 12;
     private static final int OPINIONS = 12;
+    private static final int RECOMMENDED_POINTS = 6;
 
     private final Bodies bodies;
     private final BodyViews views;
@@ -73,6 +75,7 @@ class BodyPages {
     private final Commands commands;
     private final CommunityCalendar calendar;
     private final SessionSchedule schedule;
+    private final Recommendations recommendations;
 
     BodyPages(
             Bodies bodies,
@@ -91,7 +94,8 @@ class BodyPages {
             People people,
             Commands commands,
             CommunityCalendar calendar,
-            SessionSchedule schedule) {
+            SessionSchedule schedule,
+            Recommendations recommendations) {
         this.bodies = bodies;
         this.views = views;
         this.rounds = rounds;
@@ -109,6 +113,7 @@ class BodyPages {
         this.commands = commands;
         this.calendar = calendar;
         this.schedule = schedule;
+        this.recommendations = recommendations;
     }
 
     /** @param called words by which the initiative of a new body is looked for, where there are many */
@@ -132,6 +137,7 @@ class BodyPages {
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable String opinionsAfter,
+            @RequestParam(required = false) @Nullable String recommendationsAfter,
             Model model) {
         UUID body = Ids.of(id);
         BodyView view = views.of(bodies.get(body));
@@ -174,6 +180,8 @@ class BodyPages {
                 minutes.page(new MinutesList.Filter(body, null, null), null, MINUTES)
                         .with(minutesViews::lines));
         model.addAttribute("opinions", opinions.before(body, opinionsAfter, OPINIONS));
+        model.addAttribute("advisory", bodies.get(body).advisory());
+        model.addAttribute("recommended", recommendations.of(bodies.get(body), recommendationsAfter, RECOMMENDED_POINTS));
         model.addAttribute("posts", FirmPost.values());
         model.addAttribute("positions", Position.values());
         model.addAttribute("sectors", Sector.values());

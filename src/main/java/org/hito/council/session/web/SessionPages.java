@@ -93,6 +93,7 @@ class SessionPages {
         Session session = seen(id);
         SessionView meeting = views.of(session);
         model.addAttribute("meeting", meeting);
+        model.addAttribute("advisory", bodies.get(session.body()).advisory());
         if (meeting.may("add")) {
             ProposeForAgenda.Standing agenda = propose.standing(session.body());
             model.addAttribute("waiting", agenda.waiting());
@@ -135,6 +136,7 @@ class SessionPages {
             response.setHeader("HX-Refresh", "true");
         }
         model.addAttribute("meeting", session);
+        model.addAttribute("advisory", bodies.get(session.body().id()).advisory());
         return "council/session :: now";
     }
 

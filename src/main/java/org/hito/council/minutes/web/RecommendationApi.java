@@ -1,0 +1,34 @@
+package org.hito.council.minutes.web;
+
+import org.hito.council.body.Bodies;
+import org.hito.council.minutes.Recommendations;
+import org.hito.platform.Ids;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The recommendations of advisory councils. */
+@RestController
+class RecommendationApi {
+
+    private final Bodies bodies;
+    private final Recommendations recommendations;
+
+    RecommendationApi(Bodies bodies, Recommendations recommendations) {
+        this.bodies = bodies;
+        this.recommendations = recommendations;
+    }
+
+    /** What an advisory council recommended in the minutes that you may read, latest session first. */
+    @GetMapping("/api/bodies/{id}/recommendations")
+    PageOf<Recommendations.RecommendedPoint> list(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
+        return recommendations.of(bodies.get(Ids.of(id)), after, PageLimit.of(limit));
+    }
+}
