@@ -34,7 +34,9 @@ class ComparedColumnsTest {
             inbox_todo | title details assignee due done created_by
             council_agreed_task | minutes body point ordinal text person name asked due agreed_at status told settled_by settled_at
             council_ballot | withdrawn_at chosen
-            council_chair | seat round
+            council_chair | seat round until
+            council_round | withdrawn_options
+            council_round_seat | first_holder vacated
             council_condition | lapsed_at
             council_item | secret
             council_minutes | body

@@ -25,12 +25,11 @@ class EntryKeysTest {
     @Test
     void everyKeyHasAWord() throws IOException {
         Properties words = new Properties();
-        try (Reader texts = Files.newBufferedReader(Path.of("src/main/resources/i18n/entry-data.properties"))) {
-            words.load(texts);
-        }
-        try (Reader texts = Files.newBufferedReader(Path.of("src/main/resources/i18n/council-secret.properties"))) {
-            words.load(texts);
-        }
+        try (Stream<Path> bundles = Files.list(Path.of("src/main/resources/i18n"))) {
+for (Path bundle : bundles.filter(it -> !it.toString().endsWith("_en.properties")).toList()) {
+try (Reader texts = Files.newBufferedReader(bundle)) { words.load(texts); }
+}
+}
         Set<String> entered = new TreeSet<>();
         try (Stream<Path> classes = Files.walk(Path.of("src/main/java"))) {
             for (Path file :
