@@ -65,6 +65,9 @@ public class PeopleRegister {
     /** Somebody can sign in no more. Published in the transaction that closes the account. */
     public record AccessClosed(UUID person) {}
 
+    /** Published when a person gains or loses a role. */
+    public record RolesChanged(UUID person) {}
+
     /** @param firm tax id or name of the one whose own things the person sees, and nothing else; else null */
     public record NewPerson(
             String username, String displayName, @Nullable String email, Set<Role> roles, @Nullable String firm) {
@@ -195,6 +198,9 @@ public class PeopleRegister {
         if (shutOut) {
             tokens.revokeAll(person.id);
             events.publishEvent(new AccessClosed(person.id));
+        }
+        if (!after.equals(before)) {
+            events.publishEvent(new RolesChanged(person.id));
         }
         if (shutOut || !after.containsAll(before)) {
             sessions.endAll(person.username);

@@ -24,6 +24,7 @@ import org.hito.council.session.SessionCancelled;
 import org.hito.council.session.SessionConvened;
 import org.hito.council.session.SessionMoved;
 import org.hito.council.session.SessionOfTask;
+import org.hito.council.session.SessionRelocated;
 import org.hito.council.session.SessionStatus;
 import org.hito.platform.web.Moments;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ import org.springframework.stereotype.Component;
 class SessionConvenedKind implements NoticeKind {
 
     private static final String CHANGED = "changed";
+    private static final String RELOCATED = "relocated";
     private static final String MOVED_FROM = "movedFrom";
 
     private final Outbox outbox;
@@ -100,6 +102,11 @@ class SessionConvenedKind implements NoticeKind {
     }
 
     @EventListener
+    void on(SessionRelocated event) {
+        outbox.put(this, event.session().toString(), Map.of("status", event.status().name(), RELOCATED, "yes"));
+    }
+
+    @EventListener
     void on(SessionCancelled event) {
         outbox.put(this, event.session().toString(), Map.of("status", SessionStatus.CANCELLED.name()));
     }
@@ -128,6 +135,9 @@ class SessionConvenedKind implements NoticeKind {
     private static String text(boolean cancelled, Set<String> facts) {
         if (cancelled) {
             return "notification.session-cancelled";
+        }
+        if (facts.contains(RELOCATED)) {
+            return "notification.session-relocated";
         }
         if (facts.contains(MOVED_FROM)) {
             return "notification.session-moved";

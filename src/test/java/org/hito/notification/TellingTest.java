@@ -22,6 +22,8 @@ import org.hito.council.minutes.MinutesApproved;
 import org.hito.council.minutes.MinutesDrafted;
 import org.hito.council.session.CancelSession;
 import org.hito.council.session.ConveneSession;
+import org.hito.council.session.MoveSession;
+import org.hito.council.session.SentMove;
 import org.hito.council.session.SentWords;
 import org.hito.council.session.SessionMode;
 import org.hito.initiative.Phase;
@@ -286,6 +288,24 @@ class TellingTest {
                         it -> assertThat(it)
                                 .contains("METHOD:CANCEL", "UID:" + off)
                                 .doesNotContain(held.toString()));
+    }
+
+    @Test
+    void a_new_venue_is_mailed_with_an_updated_calendar_entry() {
+        Council council = scene.council(2);
+        UUID member = council.members().get(1);
+        UUID session = convened(council, "2027-04-14T15:00:00Z");
+        rounds.round();
+
+        scene.run(
+                council.members().get(0),
+                () -> runner.run(MoveSession.class, Target.of(session), new SentMove(null, null, "Sala 9", null, null)));
+        rounds.round();
+
+        assertThat(door.to(member)).hasSize(2).last().satisfies(mail -> {
+            assertThat(mail.plain()).contains("cambió de lugar", "Sala 9");
+            assertThat(mail.calendar()).contains("UID:" + session, "LOCATION:Sala 9", "SEQUENCE:1");
+        });
     }
 
     private UUID convened(Council council, String planned) {

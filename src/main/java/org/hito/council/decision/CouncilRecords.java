@@ -113,7 +113,7 @@ class CouncilRecords implements RecordDeclaration, LoggedReads {
     private static final String MOVED =
             """
             EXISTS (SELECT 1 FROM audit_entry e JOIN audit_value v USING (stream, seq) WHERE e.stream = 'body:' || i.body
-              AND e.event = 'council.session-moved' AND audit_readable(v.data) ->> 'session' = r.put_off_to::text)""";
+              AND e.event IN ('council.session-moved', 'council.session-relocated') AND audit_readable(v.data) ->> 'session' = r.put_off_to::text)""";
 
     private static final String OF_ROUND = " FROM council_round r JOIN council_item i ON i.id = r.item ";
     private static final String BALLOTS =

@@ -27,7 +27,8 @@ public class ReaderScope {
     public static final String KEPT =
             """
             EXISTS (SELECT 1 FROM council_session_point p JOIN council_session m ON m.id = p.session
-              WHERE p.item = i.id AND :person IN (m.secretary, m.convened_by))
+              WHERE p.item = i.id AND (:person IN (m.secretary, m.convened_by) OR m.status = 'OPEN'
+                AND m.officers::jsonb @> jsonb_build_array(jsonb_build_object('office', 'SECRETARY', 'person', :person, 'until', NULL))))
             """;
 
     /**

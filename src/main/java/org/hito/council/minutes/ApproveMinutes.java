@@ -9,6 +9,8 @@ import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
+import org.hito.council.round.AtSession;
+import org.hito.council.round.Room;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
@@ -43,6 +45,7 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
     private final CurrentActor currentActor;
     private final Clock clock;
     private final DraftDesk desk;
+    private final AtSession rooms;
 
     ApproveMinutes(
             MinutesTable table,
@@ -52,7 +55,7 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
             ApplicationEventPublisher events,
             CurrentActor currentActor,
             Clock clock,
-            DraftDesk desk) {
+            DraftDesk desk, AtSession rooms) {
         this.table = table;
         this.session = session;
         this.bodies = bodies;
@@ -61,6 +64,7 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
         this.currentActor = currentActor;
         this.clock = clock;
         this.desk = desk;
+        this.rooms = rooms;
     }
 
     @Override
@@ -87,10 +91,12 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
     @Transactional(propagation = Propagation.MANDATORY)
     public void byBody(UUID id, UUID round) {
         Minutes minutes = table.lock(id);
-        UUID chair = bodies.seats(minutes.body()).stream()
-                .filter(it -> it.position() == Position.CHAIR)
-                .flatMap(it -> Stream.ofNullable(it.holder()))
-                .findFirst()
+        UUID chair = rooms.room(round)
+                .map(Room::chair)
+                .or(() -> bodies.seats(minutes.body()).stream()
+                        .filter(it -> it.position() == Position.CHAIR)
+                        .flatMap(it -> Stream.ofNullable(it.holder()))
+                        .findFirst())
                 .orElse(minutes.chair());
         approve(minutes, new Minutes.Approval(chair, clock.instant(), round));
     }

@@ -40,6 +40,9 @@ class CouncilSessionRecords implements RecordDeclaration {
     private static final List<String> POINT = List.of("round", "present", "needed");
     private static final String CONVENED = "council.session-convened";
     private static final String OPENED = "council.session-opened";
+    private static final String SEATS_CHANGED = "council.session-seats-changed";
+    private static final String CORRECTED = "council.attendance-corrected";
+    private static final String RELOCATED = "council.session-relocated";
     private static final String CLOSED = "council.session-closed";
     private static final String CANCELLED = "council.session-cancelled";
 
@@ -83,7 +86,8 @@ class CouncilSessionRecords implements RecordDeclaration {
                         "council_usual_agenda")
                 .readableBy(READERS)
                 .events(
-                        "council.agenda-arranged",
+                        SEATS_CHANGED, CORRECTED, RELOCATED,
+"council.agenda-arranged",
                         "council.apologies-sent",
                         "council.apologies-taken-back",
                         "council.guest-invited",
@@ -132,7 +136,7 @@ class CouncilSessionRecords implements RecordDeclaration {
 
     private List<Comparison> comparisons() {
         return List.of(
-                kind(Set.of(CONVENED), List.of("mode", "place"), Match.LAST, "mode, place"),
+                kind(Set.of(CONVENED, RELOCATED), List.of("mode", "place"), Match.LAST, "mode, place"),
                 kind(
                                 Set.of(CONVENED),
                                 List.of("secretary", "secondCall"),
@@ -144,9 +148,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                 // who was there when, once it is over
                 new Comparison(
                                 SESSION,
-                                Set.of(CLOSED),
-                                List.of(SESSION),
-                                List.of(ROLL),
+                                Set.of(CLOSED, CORRECTED), List.of(SESSION), List.of(ROLL),
                                 Match.COPY,
                                 rows.of(
                                         "/sessions/{id}",
@@ -189,8 +191,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                         (event, value) -> String.valueOf(STANDS.get(event))),
                 new Comparison(
                                 SESSION,
-                                Set.of(OPENED),
-                                List.of(SESSION),
+                                Set.of(OPENED, SEATS_CHANGED), List.of(SESSION),
                                 List.of("holders"),
                                 Match.COPY,
                                 sessions(
@@ -201,8 +202,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                         .since("holders"),
                 new Comparison(
                                 SESSION,
-                                Set.of(OPENED),
-                                List.of(SESSION),
+                                Set.of(OPENED, SEATS_CHANGED), List.of(SESSION),
                                 List.of("seatPositions"),
                                 Match.COPY,
                                 sessions(

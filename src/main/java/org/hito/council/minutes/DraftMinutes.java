@@ -9,6 +9,7 @@ import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
 import org.hito.council.body.Seat;
+import org.hito.council.session.AttendanceEvidence;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionClosed;
 import org.hito.council.session.SessionRecords;
@@ -93,6 +94,14 @@ public class DraftMinutes {
         table.add(minutes);
         trail.drafted(minutes, canonical.digest(english));
         events.publishEvent(new MinutesDrafted(minutes.id(), minutes.body()));
+    }
+
+    /** Generates the text again after the attendance was corrected. */
+    CanonicalText.Both rewrite(UUID id, int number) {
+        Session session = sessions.of(id);
+        SessionSources sources = gather.of(session);
+        sources.rounds().values().forEach(it -> AttendanceEvidence.recount(it, session.seats()));
+        return new CanonicalText.Both(write(sources, number, SPANISH), write(sources, number, Locale.ENGLISH));
     }
 
     private MinutesText write(SessionSources sources, int number, Locale language) {

@@ -103,6 +103,10 @@ class DraftTable {
                 .update();
     }
 
+    void replaceRecord(UUID minutes, String record) {
+        jdbc.sql("UPDATE council_draft SET record = ? WHERE minutes = ?").params(record, minutes).update();
+    }
+
     void place(UUID point, int place) {
         jdbc.sql("UPDATE council_draft_point SET place = ? WHERE id = ?")
                 .params(place, point)

@@ -1,13 +1,17 @@
 package org.hito.council.minutes;
 
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
 import org.hito.council.session.SessionAccess;
+import org.hito.council.session.SessionRecords;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
@@ -30,6 +34,7 @@ public class MinutesAccess {
     private final SessionAccess sessions;
     private final People people;
     private final Past past;
+    private final SessionRecords records;
 
     MinutesAccess(
             MinutesTable table,
@@ -37,13 +42,14 @@ public class MinutesAccess {
             InitiativeAccess access,
             SessionAccess sessions,
             People people,
-            Past past) {
+            Past past, SessionRecords records) {
         this.past = past;
         this.table = table;
         this.bodies = bodies;
         this.access = access;
         this.sessions = sessions;
         this.people = people;
+        this.records = records;
     }
 
     public Minutes visible(UUID id) {
@@ -94,8 +100,8 @@ public class MinutesAccess {
     }
 
     /**
-     * Whoever presided or kept the session; should that person have left, whoever chairs the body today, or another secretary. Nobody
-     * signs in two parts.
+     * Whoever presided or took the minutes signs, even after losing the seat or the role. A deactivated secretary is
+     * replaced by any other secretary. Nobody signs twice.
      */
     private boolean signs(Minutes minutes, PersonView person, SignsAs as) {
         UUID named = as == SignsAs.CHAIR ? minutes.chair() : minutes.secretary();
@@ -103,14 +109,35 @@ public class MinutesAccess {
         if (person.id().equals(named)) {
             return true;
         }
-        return !person.id().equals(other)
-                && (as == SignsAs.CHAIR ? chairsToday(minutes.body(), person.id()) : person.has(Role.SECRETARY))
-                && people.find(named).filter(PersonView::enabled).isEmpty();
+        if (person.id().equals(other)) {
+            return false;
+        }
+        if (as == SignsAs.SECRETARY) {
+            return person.has(Role.SECRETARY) && (named.equals(other) || !isActive(named));
+        }
+        return access.bodiesOf(person.id()).contains(minutes.body())
+                && !isActive(named)
+                && replacementChair(minutes).equals(Optional.of(person.id()));
     }
 
-    private boolean chairsToday(UUID body, UUID person) {
-        return bodies.seats(body).stream()
-                .anyMatch(it -> it.position() == Position.CHAIR && person.equals(it.holder()));
+    /** The first active member, starting with the chair. Those who attended come before those who did not. */
+    private Optional<UUID> replacementChair(Minutes minutes) {
+        Set<UUID> attended = Stream.ofNullable(minutes.session())
+                .flatMap(it -> records.of(it).seats().stream())
+                .flatMap(it -> it.sat().stream())
+                .map(it -> it.person())
+                .collect(Collectors.toSet());
+        return bodies.seats(minutes.body()).stream()
+                .sorted(Comparator.comparing(it -> it.position() != Position.CHAIR))
+                .flatMap(it -> Stream.ofNullable(it.holder()))
+                .sorted(Comparator.comparing(it -> !attended.contains(it)))
+                .filter(it -> !it.equals(minutes.secretary()) && isActive(it))
+                .filter(it -> minutes.signature(SignsAs.SECRETARY).filter(signed -> signed.person().equals(it)).isEmpty())
+                .findFirst();
+    }
+
+    private boolean isActive(UUID person) {
+        return people.find(person).filter(PersonView::enabled).isPresent();
     }
 
     private static NotFound unknown() {

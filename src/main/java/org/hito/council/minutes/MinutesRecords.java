@@ -76,7 +76,7 @@ class MinutesRecords implements RecordDeclaration {
                         "council.minutes-commented",
                         "council.minutes-corrected",
                         "council.minutes-drafted",
-                        "council.minutes-rearranged",
+                        "council.minutes-rearranged", "council.minutes-redrafted",
                         "council.minutes-shared",
                         "council.minutes-signature-refused",
                         "council.minutes-signed",
@@ -96,7 +96,7 @@ class MinutesRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                         MINUTES,
-                        Set.of("council.minutes-drafted", "council.minutes-worded", "council.minutes-rearranged"),
+                        Set.of("council.minutes-drafted", "council.minutes-worded", "council.minutes-rearranged", "council.minutes-redrafted"),
                         List.of(MINUTES),
                         List.of("number", "digest", "digestOfCopy"),
                         LAST,

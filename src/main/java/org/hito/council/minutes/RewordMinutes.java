@@ -35,6 +35,7 @@ public class RewordMinutes {
     /** What is done to the text of a draft. */
     public enum Change {
         WORDED("council.minutes-worded"),
+        REDRAFTED("council.minutes-redrafted"),
         REARRANGED("council.minutes-rearranged");
 
         private final String event;

@@ -2,6 +2,7 @@ package org.hito.council.round;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 import org.hito.council.rule.Call;
 import org.hito.council.rule.Reason;
 import org.hito.council.rule.Tally;
@@ -17,6 +18,11 @@ public final class InRoom {
     /** Seats that may vote and are there; in a written vote, those that voted. */
     public static int of(Round round) {
         return round.call().inSession() ? there(round.roll()) : round.tally().present();
+    }
+
+    /** Replaces who is present in this copy of the round, for a corrected attendance. Nothing is stored. */
+    public static void recount(Round round, Predicate<RollSeat> present) {
+        round.roll().forEach(seat -> round.put(seat.attending(present.test(seat))));
     }
 
     /** The count as it is, or undecided where a quorum of the rule stands against a room that is too empty. */

@@ -25,11 +25,11 @@ final class Rulers {
                 .sorted(PRECEDENCE);
         Room room = context.reader().room(context.round()).orElse(null);
         if (room == null) {
-            return impartial.findFirst().map(RollSeat::holder);
+            return impartial.filter(RollSeat::holderSits).findFirst().map(RollSeat::holder);
         }
         return impartial
                 .filter(RollSeat::attending)
-                .flatMap(seat -> Stream.ofNullable(room.sitting().get(seat.seat())))
+                .flatMap(seat -> Stream.ofNullable(room.sitting().get(seat.seat())).filter(seat::admits))
                 .min(Comparator.comparing(person -> !person.equals(room.chair())));
     }
 }

@@ -4,6 +4,7 @@ import java.sql.Timestamp;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
+import org.hito.council.body.Seat;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -79,6 +80,19 @@ public class Attendants {
     public void takeBack(UUID session, UUID seat) {
         jdbc.sql("DELETE FROM council_session_apology WHERE session = ? AND seat = ?")
                 .params(session, seat)
+                .update();
+    }
+
+    /** Apologies are personal: they do not excuse the next holder of the seat. */
+    void dropApologiesOfFormerHolders(UUID body, List<Seat> seats) {
+        jdbc.sql(
+                        """
+                        DELETE FROM council_session_apology a USING council_session s
+                        WHERE s.id = a.session AND s.body = ? AND s.status IN ('CONVENED', 'OPEN')
+                          AND a.seat || ' ' || a.person <> ALL (?)
+                        """)
+                .param(body)
+                .param(seats.stream().map(it -> it.id() + " " + it.holder()).toArray(String[]::new))
                 .update();
     }
 }

@@ -15,17 +15,18 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.web.Moments;
 import org.hito.workflow.task.Notices;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.annotation.Order;
 
 /**
- * Reschedules a session that has not begun, with the rule's notice period. The session keeps its agenda and
- * documents, and the invitations are updated.
+ * Changes the date or the venue of a session and updates the invitations. A new date needs the rule's notice period.
+ * The venue can change at any time until the session ends, for example when a video link fails.
  */
 @Order(5)
 @CommandRoute(
         name = "move-session",
-        summary = "Reschedule a session that has not begun",
+        summary = "Change the date or the venue of a session",
         page = "/sessions/{id}/move",
         operation = "session_move",
         optionalBody = true,
@@ -33,6 +34,8 @@ import org.springframework.core.annotation.Order;
         notice = "council.session.moved",
         errors = CommandRoute.Errors.ALL)
 public class MoveSession implements InputCommand<SessionContext, SentMove, None> {
+
+    private static final int MAX_PLACE = 300;
 
     private final SessionTable table;
     private final SessionWriter writer;
@@ -81,36 +84,53 @@ public class MoveSession implements InputCommand<SessionContext, SentMove, None>
 
     @Override
     public Permission precondition(SessionContext context) {
-        return context.statusIn(SessionStatus.CONVENED);
+        return context.notEnded();
     }
 
     @Override
     public None execute(SessionContext context, SentMove input, InputCheck check) {
-        LocalDate day = check.day("date", input.date());
+        Session before = context.session();
+        String place = input.place() == null ? before.place() : check.text("place", input.place(), MAX_PLACE);
+        LocalDate day = input.place() == null ? check.day("date", input.date()) : check.optionalDay("date", input.date());
         LocalTime time = check.optionalTime("time", input.time(), "09:00");
         String urgency = check.optionalGrounds(input.grounds());
         check.validate();
-        Session before = context.session();
-        UUID id = before.id();
-        Instant planned =
-                calendar.at(day, time == null ? calendar.at(before.planned()).toLocalTime() : time);
-        if (planned.equals(before.planned())) {
+        Instant planned = calendar.at(
+                day == null ? calendar.dayOf(before.planned()) : day,
+                time == null ? calendar.at(before.planned()).toLocalTime() : time);
+        boolean rescheduled = !planned.equals(before.planned());
+        if (!rescheduled && place.equals(before.place())) {
             throw StateMoved.slip("problem.session-not-moved");
         }
+        UUID id = before.id();
         Body body = bodies.get(before.body());
+        if (rescheduled) {
+            reschedule(context, body, planned, urgency);
+        }
+        if (!place.equals(before.place())) {
+            writer.relocated(id, place);
+            trail.relocated(before, place);
+        }
+        writer.revised(id);
+        Session after = table.get(id);
+        points.putOffAnew(after, planned);
+        if (rescheduled) {
+            trail.moved(before, after, urgency);
+        }
+        SessionTold.put(notices, after, body.name(), rescheduled ? "council.session-moved" : "council.session-relocated");
+        events.publishEvent(rescheduled ? new SessionMoved(id, before.body(), before.planned()) : new SessionRelocated(id, before.status()));
+        return None.NONE;
+    }
+
+    private void reschedule(SessionContext context, Body body, Instant planned, @Nullable String urgency) {
+        context.statusIn(SessionStatus.CONVENED).require();
+        Session before = context.session();
         noticePeriod.mustBeKept(body.rule(), planned, context.standing().chairs(), urgency);
         String notice = words.movedNotice(before.notice(), moments.moment(before.planned()));
         writer.moved(
-                id,
+                before.id(),
                 planned,
                 noticePeriod.isLate(body.rule(), planned) ? words.lateNotice(notice, String.valueOf(urgency)) : notice);
-        writer.revised(id);
-        points.putOffAnew(before, planned);
-        token.moved(id, planned);
-        Session after = table.get(id);
-        trail.moved(before, after, urgency);
-        SessionTold.put(notices, after, body.name(), "council.session-moved");
-        events.publishEvent(new SessionMoved(id, before.body(), before.planned()));
-        return None.NONE;
+        token.moved(before.id(), planned);
     }
 }

@@ -58,6 +58,10 @@ public class OwnWords implements ComposedTitles {
         return say(ADDED.get(0), OF_RECORD, notice, grounds);
     }
 
+    String attendanceCorrected(String institution, String grounds) {
+        return say("council.attendance.corrected.note", OF_RECORD, institution, grounds);
+    }
+
     public String movedNotice(String notice, String planned) {
         return say(ADDED.get(1), OF_RECORD, notice, planned);
     }

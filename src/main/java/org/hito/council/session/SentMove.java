@@ -7,8 +7,10 @@ import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The new date of a session.
+ * The new date or venue of a session.
  *
+ * @param date may be omitted if a place is given
+ * @param place the room, the video link or both; omit it to keep them
  * @param time in the community's time zone; omit it to keep the time
  * @param grounds reasons for shorter notice than the rule requires, if the chair may shorten it
  * @param others unknown keys, which are rejected
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record SentMove(
         @Nullable String date,
         @Nullable String time,
+        @Nullable String place,
         @Nullable String grounds,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {}

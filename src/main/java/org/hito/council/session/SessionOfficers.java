@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
+import org.hito.identity.Role;
 import org.springframework.stereotype.Component;
 
 /** Assigns the offices of a session, logs each change and moves the session's tasks with them. */
@@ -81,7 +82,8 @@ public class SessionOfficers {
         Map<UUID, PersonView> known = people.all(ids);
         return ids.stream()
                 .flatMap(it -> Stream.ofNullable(known.get(it)))
-                .filter(it -> it.enabled() && (members.contains(it.id()) || access.takesMinutes(it, session)))
+                .filter(it -> it.enabled() && !it.has(Role.AUDITOR))
+                .filter(it -> members.contains(it.id()) ? !it.has(Role.ADMINISTRATOR) : access.takesMinutes(it, session))
                 .toList();
     }
 }

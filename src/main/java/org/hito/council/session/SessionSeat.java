@@ -11,7 +11,7 @@ import org.hito.council.body.Seat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A seat of the body as it was when the session began, and who sits there.
+ * A seat of the body at a session, and who sits there.
  *
  * @param substitute who may sit there for the holder on that day, where the rule allows it
  * @param person who sits or sat there last, or null if nobody came
@@ -89,6 +89,28 @@ public record SessionSeat(
                 null,
                 Stream.concat(before.stream(), Stream.of(new Stay(next, who, at, null, next == AttendanceMode.SUBSTITUTE ? holder : null)))
                         .toList());
+    }
+
+    /** The seat with its current holder and substitute. Anybody else who was attending for it stops doing so. */
+    SessionSeat heldBy(@Nullable UUID newHolder, @Nullable UUID newSubstitute, Instant at) {
+        SessionSeat held = new SessionSeat(
+                seat, ordinal, position, institution, newHolder, newSubstitute, mode, person, arrived, gone, stays);
+        boolean entitled = Objects.equals(person, mode == AttendanceMode.SUBSTITUTE ? newSubstitute : newHolder);
+        return entitled ? held : held.attending(AttendanceMode.ABSENT, at);
+    }
+
+    /** @param corrected in order of time */
+    SessionSeat withStays(List<Stay> corrected) {
+        if (corrected.isEmpty()) {
+            return with(AttendanceMode.ABSENT, null, null, null, List.of());
+        }
+        Stay last = corrected.get(corrected.size() - 1);
+        return with(last.mode(), last.person(), corrected.get(0).from(), last.until(), List.copyOf(corrected));
+    }
+
+    /** Whether the person was attending for this seat at that moment. */
+    boolean had(UUID someone, Instant at) {
+        return sat().stream().anyMatch(it -> it.person().equals(someone) && it.covers(at));
     }
 
     private SessionSeat with(

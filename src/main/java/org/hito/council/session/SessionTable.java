@@ -63,6 +63,22 @@ class SessionTable {
                 .list();
     }
 
+    List<Session> lockOpenOf(UUID body) {
+        return lockOpen("body = ?", body);
+    }
+
+    /** The open sessions in which the person holds or held an office. */
+    List<Session> lockOpenRunBy(UUID person) {
+        return lockOpen("strpos(officers, ?) > 0", person.toString());
+    }
+
+    private List<Session> lockOpen(String condition, Object value) {
+        return all(jdbc.sql("SELECT id FROM council_session WHERE status = 'OPEN' AND " + condition + " ORDER BY id FOR UPDATE")
+                .param(value)
+                .query(UUID.class)
+                .list());
+    }
+
     List<Session> all(List<UUID> ids) {
         if (ids.isEmpty()) {
             return List.of();

@@ -42,13 +42,35 @@ class SessionTrail {
     }
 
     void opened(Session session, List<SessionSeat> seats, Instant at) {
-        var holders = seats.stream().map(it -> it.seat() + " " + it.holder());
         trail.record(of(session, "council.session-opened")
                 .with("present", seats.stream().filter(SessionSeat::present).count())
                 .with("seats", seats.size())
                 .with("roll", seats.stream().map(SessionTrail::seat).toList())
-                .with("holders", holders.sorted().toList())
+                .with("holders", holders(seats))
                 .with("startedAt", at.toString()));
+    }
+
+    void seatsChanged(Session session, List<SessionSeat> seats) {
+        trail.record(of(session, "council.session-seats-changed")
+                .with("roll", seats.stream().map(SessionTrail::seat).toList())
+                .with("holders", holders(seats)));
+    }
+
+    private static List<String> holders(List<SessionSeat> seats) {
+        return seats.stream().map(it -> it.seat() + " " + it.holder()).sorted().toList();
+    }
+
+    void attendanceCorrected(Session session, SessionSeat before, SessionSeat after, List<SessionSeat> seats, String grounds) {
+        trail.record(of(session, "council.attendance-corrected")
+                .with("seat", after.seat().toString())
+                .with("institution", after.institution())
+                .changed("mode", before.mode().name(), after.mode().name())
+                .with("grounds", grounds)
+                .with("roll", seats.stream().map(SessionTrail::seat).toList()));
+    }
+
+    void relocated(Session session, String place) {
+        trail.record(of(session, "council.session-relocated").with("place", place));
     }
 
     /** Somebody came, left, or is represented from now on. */

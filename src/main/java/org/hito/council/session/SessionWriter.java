@@ -98,6 +98,10 @@ class SessionWriter {
                 session);
     }
 
+    void relocated(UUID session, String place) {
+        jdbc.update("UPDATE council_session SET place = ? WHERE id = ?", place, session);
+    }
+
     void start(UUID session, Instant at) {
         jdbc.update(
                 "UPDATE council_session SET status = 'OPEN', started = ? WHERE id = ?", Timestamp.from(at), session);
@@ -112,7 +116,7 @@ class SessionWriter {
                     VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                     ON CONFLICT (session, seat) DO UPDATE SET
                       mode = EXCLUDED.mode, person = EXCLUDED.person, arrived = EXCLUDED.arrived, gone = EXCLUDED.gone,
-                      stays = EXCLUDED.stays
+                      stays = EXCLUDED.stays, holder = EXCLUDED.holder, substitute = EXCLUDED.substitute
                     """,
                     session,
                     seat.seat(),

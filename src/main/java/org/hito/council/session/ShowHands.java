@@ -73,7 +73,7 @@ public class ShowHands {
                 .filter(it -> it.seat().equals(seat.seat()))
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.seat-not-found"));
-        boolean byHand =
+        boolean byHand = Objects.equals(rolled.voter(), seat.person()) &&
                 point.hands().stream().anyMatch(it -> it.seat().equals(seat.seat()) && it.stands(rolled.ballot()));
         return Permission.granted()
                 .unless(!seat.present(), () -> new StateMoved("problem.seat-not-present", seat.institution()))

@@ -19,4 +19,12 @@ public record Stay(AttendanceMode mode, UUID person, Instant from, @Nullable Ins
     Stay over(Instant at) {
         return until == null ? new Stay(mode, person, from, at, represents) : this;
     }
+
+    boolean covers(Instant at) {
+        return overlaps(at, at);
+    }
+
+    boolean overlaps(Instant start, Instant end) {
+        return !from.isAfter(end) && (until == null || !until.isBefore(start));
+    }
 }

@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
-import org.hito.council.body.Seat;
 import org.hito.council.round.NoteAttendance;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
@@ -29,7 +27,7 @@ public class TakeAttendance {
     private final SessionWriter writer;
     private final SessionToken token;
     private final SessionTrail trail;
-    private final Bodies bodies;
+    private final SessionRoll roll;
     private final NoteAttendance noteAttendance;
     private final SessionOfficers officers;
     private final Moments moments;
@@ -40,7 +38,7 @@ public class TakeAttendance {
             SessionWriter writer,
             SessionToken token,
             SessionTrail trail,
-            Bodies bodies,
+            SessionRoll roll,
             NoteAttendance noteAttendance,
             SessionOfficers officers,
             Moments moments,
@@ -49,7 +47,7 @@ public class TakeAttendance {
         this.writer = writer;
         this.token = token;
         this.trail = trail;
-        this.bodies = bodies;
+        this.roll = roll;
         this.noteAttendance = noteAttendance;
         this.officers = officers;
         this.moments = moments;
@@ -89,19 +87,7 @@ public class TakeAttendance {
 
     /** Who may sit there today, as the form lists them. */
     public List<SessionSeat> seats(Session session) {
-        if (!session.seats().isEmpty()) {
-            return session.seats();
-        }
-        boolean substitutes = bodies.get(session.body()).rule().substitutes();
-        return bodies.seats(session.body()).stream()
-                .map(seat -> expected(seat, substitutes))
-                .toList();
-    }
-
-    private static SessionSeat expected(Seat seat, boolean substitutes) {
-        Seat.Substitute substitute = seat.substitute();
-        return SessionSeat.expected(
-                seat, substitutes && seat.holder() != null && substitute != null ? substitute.person() : null);
+        return session.seats().isEmpty() ? roll.today(session.body()) : session.seats();
     }
 
     /** True if the session begins by it. */

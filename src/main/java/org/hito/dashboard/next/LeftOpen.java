@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.council.item.ItemTitles;
+import org.hito.council.session.NoticePeriod;
 import org.hito.dashboard.next.Charges.Charge;
 import org.hito.dashboard.next.Charges.Rung;
 import org.hito.dashboard.next.OpenWithoutTask.Left;
@@ -22,12 +23,14 @@ class LeftOpen implements AwaitedActs {
     private final Bodies bodies;
     private final ItemTitles titles;
     private final CommunityCalendar calendar;
+    private final NoticePeriod notice;
 
-    LeftOpen(Charges charges, Bodies bodies, ItemTitles titles, CommunityCalendar calendar) {
+    LeftOpen(Charges charges, Bodies bodies, ItemTitles titles, CommunityCalendar calendar, NoticePeriod notice) {
         this.charges = charges;
         this.bodies = bodies;
         this.titles = titles;
         this.calendar = calendar;
+        this.notice = notice;
     }
 
     @Override
@@ -51,6 +54,10 @@ class LeftOpen implements AwaitedActs {
                     left.body() == null ? "/initiatives" : "/bodies/" + left.body());
         }
         args.put("title", titles.say(left.title()));
+        if (left.kind() == OpenWithoutTask.Kind.MATTER && left.body() != null) {
+            // The deadline is for convening. The session itself must respect the notice period.
+            args.put("earliest", notice.firstDay(bodies.get(left.body()).rule()).toString());
+        }
         boolean late = charge.until() != null && calendar.past(charge.until());
         return new AwaitedAct(
                 "portfolio.left." + charge.rung() + (left.noQuorum() ? ".no-quorum" : "") + (late ? ".late" : ""),

@@ -134,7 +134,7 @@ class SessionEdgeTest {
                 .doesNotContain("M1 Actores");
         assertThat(client.trailOf(council.body())).contains("council.point-added", "council.point-left-out");
 
-        clock.moveTo(client.planned(session, secretary).minusSeconds(3600));
+        clock.moveTo(client.planned(session, secretary).minusSeconds(1800));
         client.refused(409, secretary, post(session + "/items"), more);
         client.ok(secretary, post(session + "/attendance"), client.attendance(3, "0", "1"));
         client.refused(409, secretary, post(session + "/items"), more);

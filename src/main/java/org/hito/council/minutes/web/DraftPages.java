@@ -38,13 +38,15 @@ class DraftPages {
     private final DraftViews views;
     private final Commands commands;
     private final MessageSource messages;
+    private final AttendanceRows attendance;
 
-    DraftPages(MinutesList list, MinutesReading reading, DraftViews views, Commands commands, MessageSource messages) {
+    DraftPages(MinutesList list, MinutesReading reading, DraftViews views, Commands commands, MessageSource messages, AttendanceRows attendance) {
         this.list = list;
         this.reading = reading;
         this.views = views;
         this.commands = commands;
         this.messages = messages;
+        this.attendance = attendance;
     }
 
     @GetMapping("/draft")
@@ -53,7 +55,11 @@ class DraftPages {
         reading.read(minutes.id());
         model.addAttribute("minutes", minutes);
         model.addAttribute("called", title(minutes));
-        model.addAttribute("draft", views.of(minutes.id()));
+        DraftView draft = views.of(minutes.id());
+        model.addAttribute("draft", draft);
+        if (minutes.session() != null && draft.may("word")) {
+            model.addAttribute("attendance", attendance.of(minutes.session()));
+        }
         return "council/draft";
     }
 

@@ -201,9 +201,13 @@ class PointViews {
                 .filter(it -> it.seat().equals(hand.seat()))
                 .findFirst()
                 .orElseThrow();
-        boolean mine = seat.isOf(reader);
+        UUID person = round.roll().stream()
+                .filter(it -> it.seat().equals(hand.seat()))
+                .flatMap(it -> Stream.ofNullable(it.voter()))
+                .findFirst()
+                .orElse(seat.person());
+        boolean mine = reader.equals(person);
         boolean shown = told || mine || hand.recordedBy().equals(reader);
-        UUID person = seat.person();
         return new SessionView.HandView(
                 hand.seat(),
                 seat.institution(),

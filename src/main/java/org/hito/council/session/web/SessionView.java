@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param seats filled seats of the body
  * @param quorum seats that a point asks for at which nobody is recused
  * @param grounds why it was cancelled
- * @param may what the reader may do now: attendance, cancel, add, arrange, move, remark, close, apologies, officers
+ * @param may what the reader may do now: attendance, cancel, add, arrange, move, relocate, remark, close, apologies, officers
  */
 public record SessionView(
         UUID id,

@@ -29,6 +29,7 @@ import org.hito.council.session.SessionId;
 import org.hito.council.session.SessionRemark;
 import org.hito.council.session.SessionSeat;
 import org.hito.council.session.SessionStanding;
+import org.hito.council.session.SessionStatus;
 import org.hito.council.session.ShownHand;
 import org.hito.council.session.Stay;
 import org.hito.council.session.TakeAttendance;
@@ -124,7 +125,15 @@ class SessionViews {
                         .toList(),
                 points.of(session, standing, names, about),
                 session.remarks().stream().map(it -> remark(it, names)).toList(),
-                commands.may(context));
+                may(context));
+    }
+
+    /** {@code move} promises that the date can change, so an open session offers the same command as {@code relocate}. */
+    private List<String> may(SessionContext context) {
+        boolean open = context.session().status() == SessionStatus.OPEN;
+        return commands.may(context).stream()
+                .map(it -> open && it.equals("move") ? "relocate" : it)
+                .toList();
     }
 
     private static Set<UUID> people(Session session, List<SessionSeat> seats) {

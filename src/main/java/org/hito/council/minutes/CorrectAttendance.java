@@ -1,0 +1,71 @@
+package org.hito.council.minutes;
+
+import java.time.LocalTime;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.council.session.AttendanceCorrections;
+import org.hito.council.session.AttendanceMode;
+import org.hito.platform.Ids;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+
+/** The chair or the secretary corrects one seat's attendance in draft minutes. The text that they have written is kept. */
+@CommandRoute(
+        name = "correct-attendance",
+        summary = "Correct the attendance of a seat in draft minutes, with reasons",
+        page = "/minutes/{id}/attendance",
+        optionalBody = true,
+        notice = "council.attendance.corrected",
+        back = "/minutes/{id}/draft",
+        customPage = true)
+public class CorrectAttendance implements InputCommand<MinutesContext, SentAttendanceCorrection, DraftId> {
+
+    private static final int ID_LENGTH = 36;
+
+    private final AttendanceCorrections corrections;
+    private final DraftMinutes drafts;
+    private final DraftDesk desk;
+    private final DraftTable table;
+    private final CanonicalText canonical;
+
+    CorrectAttendance(AttendanceCorrections corrections, DraftMinutes drafts, DraftDesk desk, DraftTable table, CanonicalText canonical) {
+        this.corrections = corrections;
+        this.drafts = drafts;
+        this.desk = desk;
+        this.table = table;
+        this.canonical = canonical;
+    }
+
+    @Override
+    public Permission permission(MinutesContext context) {
+        return context.editor();
+    }
+
+    @Override
+    public Permission precondition(MinutesContext context) {
+        return desk.editable(context)
+                .unless(context.minutes().session() == null, () -> new StateMoved("problem.minutes-without-session"));
+    }
+
+    @Override
+    public DraftId execute(MinutesContext context, SentAttendanceCorrection input, InputCheck check) {
+        String seat = check.text("seat", input.seat(), ID_LENGTH);
+        AttendanceMode mode = check.choice("mode", input.mode(), AttendanceMode.values());
+        LocalTime arrived = check.optionalTime("arrived", input.arrived(), "09:15");
+        LocalTime left = check.optionalTime("left", input.left(), "10:30");
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        Minutes minutes = context.minutes();
+        UUID session = Objects.requireNonNull(minutes.session());
+        corrections.apply(
+                session,
+                new AttendanceCorrections.Correction(Ids.of(seat, "problem.seat-not-found"), input.stay(), mode, arrived, left, grounds));
+        table.replaceRecord(minutes.id(), canonical.write(drafts.rewrite(session, minutes.number())));
+        desk.follow(minutes, RewordMinutes.Change.REDRAFTED, Map.of());
+        return new DraftId(minutes.id());
+    }
+}

@@ -1,0 +1,26 @@
+package org.hito.council.minutes;
+
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.Map;
+import org.hito.command.ExtraKeys;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a seat really attended.
+ *
+ * @param stay which of the seat's {@code stays} to correct, from 1; omit it to replace them all
+ * @param mode IN_PERSON, REMOTE, SUBSTITUTE or ABSENT
+ * @param arrived time of day; omit it for the start of the session
+ * @param left time of day; omit it for the end of the session
+ * @param others unknown keys, which are rejected
+ */
+public record SentAttendanceCorrection(
+        @Nullable String seat,
+        @Nullable Integer stay,
+        @Nullable String mode,
+        @Nullable String arrived,
+        @Nullable String left,
+        @Nullable String grounds,
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {}

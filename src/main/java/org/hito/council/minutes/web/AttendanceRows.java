@@ -1,0 +1,73 @@
+package org.hito.council.minutes.web;
+
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hito.council.session.AttendanceMode;
+import org.hito.council.session.SessionRecords;
+import org.hito.council.session.SessionSeat;
+import org.hito.council.session.Stay;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.platform.CommunityCalendar;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** The attendance of a session, as the draft page offers it for correction. */
+@Component
+class AttendanceRows {
+
+    /** One period of attendance or, without a {@code stay} number, a seat for which nobody came. */
+    record Row(
+            UUID seat, @Nullable Integer stay, String name, String institution, List<AttendanceMode> modes,
+            AttendanceMode mode, @Nullable LocalTime arrived, @Nullable LocalTime left) {}
+
+    private final SessionRecords sessions;
+    private final People people;
+    private final CommunityCalendar calendar;
+
+    AttendanceRows(SessionRecords sessions, People people, CommunityCalendar calendar) {
+        this.sessions = sessions;
+        this.people = people;
+        this.calendar = calendar;
+    }
+
+    List<Row> of(UUID session) {
+        List<SessionSeat> seats = sessions.of(session).seats();
+        Map<UUID, PersonView> names = people.all(seats.stream()
+                .flatMap(it -> Stream.concat(Stream.ofNullable(it.holder()), it.sat().stream().map(Stay::person)))
+                .collect(Collectors.toSet()));
+        return seats.stream().flatMap(it -> rows(it, names)).toList();
+    }
+
+    private Stream<Row> rows(SessionSeat seat, Map<UUID, PersonView> names) {
+        List<Stay> stays = seat.sat();
+        boolean substitute = seat.substitute() != null || stays.stream().anyMatch(it -> it.mode() == AttendanceMode.SUBSTITUTE);
+        List<AttendanceMode> modes = Stream.of(AttendanceMode.values())
+                .filter(it -> substitute || it != AttendanceMode.SUBSTITUTE)
+                .toList();
+        if (stays.isEmpty()) {
+            return Stream.ofNullable(seat.holder())
+                    .map(it -> new Row(seat.seat(), null, name(it, names), seat.institution(), modes, AttendanceMode.ABSENT, null, null));
+        }
+        return IntStream.range(0, stays.size()).mapToObj(i -> {
+            Stay stay = stays.get(i);
+            return new Row(seat.seat(), i + 1, name(stay.person(), names), seat.institution(), modes, stay.mode(), time(stay.from()), time(stay.until()));
+        });
+    }
+
+    private static String name(UUID person, Map<UUID, PersonView> names) {
+        return Optional.ofNullable(names.get(person)).map(PersonView::displayName).orElse("");
+    }
+
+    private @Nullable LocalTime time(@Nullable Instant at) {
+        return at == null ? null : calendar.at(at).toLocalTime().truncatedTo(ChronoUnit.MINUTES);
+    }
+}

@@ -1,0 +1,151 @@
+package org.hito.council.session;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundList;
+import org.hito.platform.BadInput;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.NotFound;
+import org.hito.platform.StateMoved;
+import org.hito.platform.web.Moments;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Corrects the attendance of a closed session, unless the correction contradicts what else is on record. */
+@Component
+public class AttendanceCorrections {
+
+    /**
+     * @param stay the period to correct, from 1, or null to replace all periods of the seat
+     * @param arrived null for the start of the session
+     * @param left null for its end
+     */
+    public record Correction(
+            UUID seat, @Nullable Integer stay, AttendanceMode mode, @Nullable LocalTime arrived, @Nullable LocalTime left, String grounds) {}
+
+    private final SessionTable table;
+    private final SessionWriter writer;
+    private final SessionTrail trail;
+    private final RoundList rounds;
+    private final OwnWords words;
+    private final CommunityCalendar calendar;
+    private final Moments moments;
+    private final CurrentActor currentActor;
+    private final Clock clock;
+
+    AttendanceCorrections(SessionTable table, SessionWriter writer, SessionTrail trail, RoundList rounds, OwnWords words, CommunityCalendar calendar, Moments moments, CurrentActor currentActor, Clock clock) {
+        this.table = table;
+        this.writer = writer;
+        this.trail = trail;
+        this.rounds = rounds;
+        this.words = words;
+        this.calendar = calendar;
+        this.moments = moments;
+        this.currentActor = currentActor;
+        this.clock = clock;
+    }
+
+    /** The caller has locked the session's draft minutes and checked the permission. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void apply(UUID id, Correction correction) {
+        Session session = table.get(id);
+        SessionSeat before = session.seats().stream()
+                .filter(it -> it.seat().equals(correction.seat()))
+                .findFirst()
+                .orElseThrow(() -> new NotFound("problem.seat-not-found"));
+        SessionSeat after = before.withStays(stays(session, before, correction));
+        if (after.sat().equals(before.sat())) {
+            throw StateMoved.slip("problem.attendance-unchanged");
+        }
+        List<SessionSeat> seats = session.seats().stream().map(it -> it.equals(before) ? after : it).toList();
+        requireSameVotes(session, after, seats);
+        if (!AttendanceEvidence.keepsOfficers(session, before, after)) {
+            throw new StateMoved("problem.attendance-contradicts-office");
+        }
+        writer.attend(id, List.of(after));
+        String note = words.attendanceCorrected(after.institution(), correction.grounds());
+        writer.remark(id, new SessionRemark(currentActor.person(), clock.instant(), note));
+        trail.attendanceCorrected(session, before, after, seats, correction.grounds());
+    }
+
+    private void requireSameVotes(Session session, SessionSeat seat, List<SessionSeat> seats) {
+        Map<UUID, Integer> places = session.agenda().stream()
+                .filter(it -> it.round() != null)
+                .collect(Collectors.toMap(it -> Objects.requireNonNull(it.round()), AgendaPoint::place));
+        for (Round round : rounds.all(List.copyOf(places.keySet()))) {
+            int place = Objects.requireNonNull(places.get(round.id()));
+            if (!AttendanceEvidence.keepsBallot(round, seat)) {
+                throw new StateMoved("problem.attendance-contradicts-vote", seat.institution(), place);
+            }
+            if (!AttendanceEvidence.keepsResult(round, seats)) {
+                throw new StateMoved("problem.attendance-contradicts-quorum", place);
+            }
+        }
+    }
+
+    private List<Stay> stays(Session session, SessionSeat seat, Correction correction) {
+        Integer number = correction.stay();
+        if (number != null && (number < 1 || number > seat.sat().size())) {
+            throw new BadInput("problem.attendance-period-unknown");
+        }
+        List<Stay> stays = new ArrayList<>(number == null ? List.of() : seat.sat());
+        Stay replaced = number == null ? null : stays.remove(number - 1);
+        if (correction.mode() != AttendanceMode.ABSENT) {
+            stays.add(stay(session, seat, replaced, correction));
+        }
+        stays.sort(Comparator.comparing(Stay::from));
+        for (int i = 1; i < stays.size(); i++) {
+            Instant left = stays.get(i - 1).until();
+            if (left == null || left.isAfter(stays.get(i).from())) {
+                throw new BadInput("problem.attendance-periods-overlap");
+            }
+        }
+        return stays;
+    }
+
+    private Stay stay(Session session, SessionSeat seat, @Nullable Stay replaced, Correction correction) {
+        Instant started = Objects.requireNonNull(session.started());
+        Instant ended = Objects.requireNonNull(session.ended());
+        Instant from = correction.arrived() == null ? started : moment(correction.arrived(), started, seat.sat().stream().map(Stay::from));
+        Instant until = correction.left() == null
+                ? null
+                : moment(correction.left(), started, seat.sat().stream().flatMap(it -> Stream.ofNullable(it.until())));
+        if (from.isAfter(ended) || (until != null && (until.isBefore(from) || until.isAfter(ended)))) {
+            throw new BadInput("problem.attendance-times", moments.time(started), moments.time(ended));
+        }
+        AttendanceMode mode = correction.mode();
+        boolean substitute = mode == AttendanceMode.SUBSTITUTE;
+        if (replaced != null && substitute == (replaced.mode() == AttendanceMode.SUBSTITUTE)) {
+            return new Stay(mode, replaced.person(), from, until, replaced.represents());
+        }
+        UUID person = substitute ? seat.substitute() : seat.holder();
+        if (person == null) {
+            throw new StateMoved("problem.cannot-attend." + mode, seat.institution());
+        }
+        return new Stay(mode, person, from, until, substitute ? seat.holder() : null);
+    }
+
+    /** A time that was not changed keeps its recorded seconds. A time before the start means the next day. */
+    private Instant moment(LocalTime time, Instant started, Stream<Instant> recorded) {
+        LocalDate day = calendar.dayOf(started);
+        return Stream.concat(recorded, Stream.of(started))
+                .filter(it -> calendar.at(it).toLocalTime().truncatedTo(ChronoUnit.MINUTES).equals(time))
+                .findFirst()
+                .orElseGet(() -> calendar.at(calendar.at(day, time).isBefore(started) ? day.plusDays(1) : day, time));
+    }
+}

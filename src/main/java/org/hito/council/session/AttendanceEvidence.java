@@ -1,0 +1,64 @@
+package org.hito.council.session;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.hito.council.round.Ballot;
+import org.hito.council.round.InRoom;
+import org.hito.council.round.Round;
+import org.hito.council.rule.Outcome;
+import org.jspecify.annotations.Nullable;
+
+/** Compares a corrected attendance with the votes and offices of a closed session. */
+public final class AttendanceEvidence {
+
+    private AttendanceEvidence() {}
+
+    /** Updates who was present at the count in this copy of the round. The stored round does not change. */
+    public static void recount(Round round, List<SessionSeat> seats) {
+        Instant counted = Objects.requireNonNullElse(round.end().at(), round.openedAt());
+        InRoom.recount(round, rolled -> seats.stream()
+                .filter(it -> it.seat().equals(rolled.seat()))
+                .flatMap(it -> it.sat().stream())
+                .filter(it -> it.covers(counted))
+                // Somebody who came or left at the very moment of the count stays as recorded.
+                .anyMatch(it -> rolled.attending()
+                        || (rolled.isOf(it.person()) && it.from().isBefore(counted) && !counted.equals(it.until()))));
+    }
+
+    /** Whoever cast the seat's ballot was present. A secret ballot has no time, so any part of the vote will do. */
+    static boolean keepsBallot(Round round, SessionSeat seat) {
+        return round.roll().stream()
+                .filter(it -> it.seat().equals(seat.seat()) && it.hasCast())
+                .allMatch(rolled -> seat.sat().stream()
+                        .anyMatch(it -> it.person().equals(rolled.voter()) && couldCast(it, rolled.ballot(), round)));
+    }
+
+    private static boolean couldCast(Stay stay, @Nullable Ballot ballot, Round round) {
+        return ballot == null
+                ? stay.overlaps(round.openedAt(), Objects.requireNonNullElse(round.end().at(), round.openedAt()))
+                : stay.covers(Objects.requireNonNullElse(ballot.changedAt(), ballot.castAt()));
+    }
+
+    /** The point still has, or still lacks, its quorum and its majority. Recounts this copy of the round. */
+    static boolean keepsResult(Round round, List<SessionSeat> seats) {
+        boolean quorum = hasQuorum(round);
+        Outcome outcome = round.tally().outcome();
+        List<String> chosen = round.chosen();
+        recount(round, seats);
+        return quorum == hasQuorum(round) && outcome == round.tally().outcome() && Objects.equals(chosen, round.chosen());
+    }
+
+    private static boolean hasQuorum(Round round) {
+        return InRoom.of(round) >= round.tally().quorumNeeded();
+    }
+
+    /** A member who held an office was present when the term began and when it ended. */
+    static boolean keepsOfficers(Session session, SessionSeat before, SessionSeat after) {
+        Instant ended = Objects.requireNonNull(session.ended());
+        return session.officers().terms().stream()
+                .allMatch(term -> Stream.of(term.from(), Objects.requireNonNullElse(term.until(), ended))
+                        .allMatch(at -> !before.had(term.person(), at) || after.had(term.person(), at)));
+    }
+}

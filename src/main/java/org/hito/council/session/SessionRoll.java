@@ -1,0 +1,99 @@
+package org.hito.council.session;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.council.body.Bodies;
+import org.hito.council.body.Seat;
+import org.hito.council.body.SeatsChanged;
+import org.hito.council.round.NoteAttendance;
+import org.hito.identity.PeopleRegister;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Keeps the seats and officers of sessions in step with the body's seats and with the accounts. */
+@Component
+public class SessionRoll {
+
+    private final SessionTable table;
+    private final SessionWriter writer;
+    private final SessionTrail trail;
+    private final SessionOfficers officers;
+    private final Attendants attendants;
+    private final NoteAttendance noteAttendance;
+    private final Bodies bodies;
+    private final Clock clock;
+
+    SessionRoll(SessionTable table, SessionWriter writer, SessionTrail trail, SessionOfficers officers, Attendants attendants, NoteAttendance noteAttendance, Bodies bodies, Clock clock) {
+        this.table = table;
+        this.writer = writer;
+        this.trail = trail;
+        this.officers = officers;
+        this.attendants = attendants;
+        this.noteAttendance = noteAttendance;
+        this.bodies = bodies;
+        this.clock = clock;
+    }
+
+    /** The seats of the body as they are held today, with nobody present. */
+    List<SessionSeat> today(UUID body) {
+        boolean substitutes = bodies.get(body).rule().substitutes();
+        return bodies.seats(body).stream().map(it -> expected(it, substitutes)).toList();
+    }
+
+    /** Runs before the listener that updates open votes, because a session is always locked before its round. */
+    @EventListener
+    @Order(1)
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(SeatsChanged event) {
+        attendants.dropApologiesOfFormerHolders(event.body(), bodies.seats(event.body()));
+        table.lockOpenOf(event.body()).forEach(this::follow);
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(PeopleRegister.AccessClosed event) {
+        replaceOfficer(event.person());
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(PeopleRegister.RolesChanged event) {
+        replaceOfficer(event.person());
+    }
+
+    private void replaceOfficer(UUID person) {
+        table.lockOpenRunBy(person).forEach(it -> officers.assign(it, it.seats(), Map.of(), clock.instant()));
+    }
+
+    private void follow(Session session) {
+        Instant now = clock.instant();
+        Map<UUID, SessionSeat> before =
+                session.seats().stream().collect(Collectors.toMap(SessionSeat::seat, it -> it));
+        List<SessionSeat> after = today(session.body()).stream()
+                .map(it -> before.getOrDefault(it.seat(), it).heldBy(it.holder(), it.substitute(), now))
+                .toList();
+        if (after.equals(session.seats())) {
+            return;
+        }
+        writer.attend(session.id(), after);
+        trail.seatsChanged(session, after);
+        officers.assign(session, after, Map.of(), now);
+        Map<UUID, UUID> sitting = Session.sitting(after);
+        if (!sitting.equals(session.sitting())) {
+            session.openPoint().map(AgendaPoint::round).ifPresent(round -> noteAttendance.execute(round, sitting));
+        }
+    }
+
+    private static SessionSeat expected(Seat seat, boolean substitutes) {
+        Seat.Substitute substitute = seat.substitute();
+        return SessionSeat.expected(
+                seat, substitutes && seat.holder() != null && substitute != null ? substitute.person() : null);
+    }
+}

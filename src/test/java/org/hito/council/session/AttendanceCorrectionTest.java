@@ -1,0 +1,102 @@
+package org.hito.council.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
+import java.time.Duration;
+import java.util.List;
+import org.hito.testing.Answer;
+import org.junit.jupiter.api.Test;
+
+class AttendanceCorrectionTest extends SessionFixture {
+
+    private String minutes;
+
+    @Test
+    void a_correction_rewrites_the_draft_and_raises_no_alarm() {
+        decideWithThreeOfFour();
+
+        correct(200, 3, "'mode':'ABSENT'");
+        correct(200, 1, "'mode':'REMOTE'");
+        correct(200, 4, "'mode':'IN_PERSON','arrived':'09:20'");
+
+        assertThat(read("$.attendance[*].mode")).isEqualTo(List.of("IN_PERSON", "REMOTE", "IN_PERSON", "ABSENT", "IN_PERSON"));
+        assertThat(client.text(secretary, get(minutes))).contains("Error de digitación", "9:20");
+        approveAndSign(minutes, council.chair(), secretary);
+        correct(409, 3, "'mode':'REMOTE'");
+    }
+
+    @Test
+    void a_voter_cannot_become_absent_or_late() {
+        decideWithThreeOfFour();
+
+        assertThat(correct(409, 1, "'mode':'ABSENT'")).contains("votó en el punto 1");
+        assertThat(correct(409, 1, "'mode':'IN_PERSON','arrived':'09:20'")).contains("votó en el punto 1");
+        assertThat(correct(409, 0, "'mode':'IN_PERSON','left':'09:20'")).contains("ejerció la presidencia");
+    }
+
+    @Test
+    void a_point_without_a_quorum_cannot_gain_one() {
+        begin("0", "1");
+        openPoint(secretary);
+        minutes = close(secretary);
+
+        assertThat(correct(409, 2, "'mode':'IN_PERSON'")).contains("cambiaría el quórum");
+    }
+
+    @Test
+    void a_decided_point_cannot_lose_its_quorum() {
+        begin("0", "1", "2");
+        openPoint(secretary);
+        send(200, secretary, session + "/items/1/show-of-hands", "{'data':{'everybody':'APPROVE'}}");
+        clock.advance(Duration.ofMinutes(30));
+        minutes = close(secretary);
+
+        assertThat(correct(409, 2, "'mode':'IN_PERSON','left':'09:20'")).contains("cambiaría el quórum");
+    }
+
+    @Test
+    void bad_input_and_other_people_are_refused() {
+        decideWithThreeOfFour();
+
+        send(403, member(1), minutes + "/attendance", "{}");
+        assertThat(send(422, secretary, minutes + "/attendance", "{}")).contains("seat", "mode", "grounds");
+        correct(400, 4, "'mode':'REMOTE','arrived':'08:00'");
+        correct(400, 4, "'mode':'REMOTE','stay':2");
+        correct(409, 4, "'mode':'SUBSTITUTE'");
+        correct(409, 4, "'mode':'ABSENT'");
+    }
+
+    @Test
+    void the_page_keeps_the_reasons_of_a_refused_correction() throws Exception {
+        decideWithThreeOfFour();
+        String path = minutes.replace("/api", "");
+
+        var flash = mvc.perform(post(path + "/attendance")
+                        .with(as.visitor(secretary))
+                        .param("seat", council.seats().get(1).toString())
+                        .param("stay", "1").param("arrived", "09:00").param("left", "")
+                        .param("mode", "ABSENT")
+                        .param("grounds", "Estaba de viaje"))
+                .andReturn()
+                .getFlashMap();
+
+        assertThat(Answer.of(mvc, 200, get(path + "/draft").with(as.visitor(secretary)).flashAttrs(flash)))
+                .contains("votó en el punto 1", "Estaba de viaje</textarea>", "value=\"09:00\"");
+    }
+
+    private void decideWithThreeOfFour() {
+        begin("0", "1", "2", "3");
+        openPoint(secretary);
+        send(200, secretary, session + "/items/1/show-of-hands", "{'data':{'hands':[{'vote':'APPROVE'},{'vote':'APPROVE'},{'vote':'APPROVE'},{}]}}");
+        send(200, council.chair(), session + "/items/1/count", "{}");
+        clock.advance(Duration.ofMinutes(30));
+        minutes = close(secretary);
+    }
+
+    private String correct(int status, int seat, String fields) {
+        return send(status, secretary, minutes + "/attendance",
+                "{'seat':'%s',%s,'grounds':'Error de digitación'}".formatted(council.seats().get(seat), fields));
+    }
+}

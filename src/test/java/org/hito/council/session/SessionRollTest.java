@@ -1,0 +1,122 @@
+package org.hito.council.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.council.rule.CouncilRule;
+import org.hito.council.rule.RulePack;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SessionRollTest extends SessionFixture {
+
+    @Test
+    void a_replaced_member_no_longer_counts_for_the_quorum_and_the_successor_can_join() {
+        begin("0", "1", "2");
+        openPoint(secretary);
+
+        UUID successor = replace(2);
+
+        assertThat(read("$.present")).isEqualTo(2);
+        assertThat(read("$.agenda[0].present")).isEqualTo(2);
+        attend(secretary, "0", "1", "2");
+        send(200, secretary, session + "/items/1/show-of-hands", "{'data':{'everybody':'APPROVE'}}");
+        assertThat(scene.last(council).roll().get(2).voter()).isEqualTo(successor);
+        assertThat(read("$.attendance[2].stays[*].who.person")).isEqualTo(List.of(username(member(2)), username(successor)));
+        approveAndSign(close(secretary), council.chair(), secretary);
+    }
+
+    @Test
+    void a_hand_stays_with_the_member_who_raised_it() {
+        begin("0", "1", "2");
+        openPoint(secretary);
+        send(200, secretary, session + "/items/1/show-of-hands", "{'data':{'hands':[{},{},{'vote':'APPROVE'}]}}");
+        UUID successor = replace(2);
+        attend(secretary, "0", "1", "2");
+
+        send(409, successor, session + "/items/1/objections", "{'grounds':'No fui yo'}");
+        send(200, secretary, session + "/items/1/show-of-hands", "{'data':{'everybody':'APPROVE'}}");
+        close(secretary);
+
+        assertThat(scene.last(council).roll().get(2).voter()).isEqualTo(member(2));
+        assertThat(read("$.agenda[0].outcome")).isEqualTo("APPROVED");
+    }
+
+    @Test
+    void the_substitute_of_the_chair_presides_until_the_substitution_ends() {
+        convene(RulePack.COMMERCIAL_CODE_BOARDS.rule());
+        UUID substitute = scene.person("substitute", null);
+        UUID seat = council.seats().get(0);
+        scene.run(council.admin(), () -> councils.giveSubstitute(seat, substitute, calendar.today(), null));
+        clock.moveTo(planned);
+        send(200, secretary, session + "/attendance", client.attendance(5, "1", "2", "3").replaceFirst("ABSENT", "SUBSTITUTE"));
+        openPoint(substitute);
+
+        scene.run(council.admin(), () -> councils.endSubstitute(seat));
+
+        assertThat(read("$.present")).isEqualTo(3);
+        send(404, substitute, session + "/close", "{}");
+        approveAndSign(close(member(1)), member(1), secretary);
+    }
+
+    @Test
+    void a_session_ends_with_signed_minutes_although_the_chair_is_vacated() {
+        begin("0", "1", "2", "3");
+
+        scene.run(council.admin(), () -> councils.vacate(council.seats().get(0)));
+
+        send(404, council.chair(), session + "/close", "{}");
+        approveAndSign(close(secretary), member(1), secretary);
+    }
+
+    @Test
+    void apologies_do_not_pass_to_the_successor() {
+        convene(CouncilRule.SIMPLE);
+        send(200, member(1), session + "/apologies", "{}");
+        send(200, member(2), session + "/apologies", "{}");
+
+        replace(2);
+
+        assertThat(read("$.attendance[*].excused")).isEqualTo(List.of(false, true, false, false, false));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{'enabled':false}", "{'roles':[]}"})
+    void a_member_takes_over_from_a_secretary_who_loses_access(String change) {
+        begin("0", "1", "2");
+
+        changeAccount(secretary, change);
+
+        assertThat(client.tasks(member(1))).contains("open-session-item");
+        approveAndSign(close(member(1)), council.chair(), member(1));
+    }
+
+    @Test
+    void an_attendee_signs_for_an_acting_chair_whose_account_is_deactivated() {
+        begin("2", "3", "4");
+        String minutes = close(secretary);
+
+        changeAccount(member(2), "{'enabled':false}");
+
+        send(403, council.chair(), minutes + "/approve", "{}");
+        approveAndSign(minutes, member(3), secretary);
+    }
+
+    @Test
+    void the_person_who_presided_signs_after_losing_the_seat() {
+        begin("0", "1", "2");
+        String minutes = close(secretary);
+
+        send(403, replace(0), minutes + "/approve", "{}");
+
+        approveAndSign(minutes, council.chair(), secretary);
+    }
+
+    private UUID replace(int seat) {
+        UUID successor = scene.person("successor", null);
+        scene.run(council.admin(), () -> councils.giveSeat(council.seats().get(seat), successor, calendar.today()));
+        return successor;
+    }
+}
