@@ -135,7 +135,7 @@ public record RollSeat(
 
     /** The chair's powers belong to today's chair. The ballot that breaks a tie stays with {@link #position}. */
     boolean chairsToday() {
-        return !vacated && (today == null ? position : today.position()) == Position.CHAIR;
+        return (today == null ? position : today.position()) == Position.CHAIR;
     }
 
     /**

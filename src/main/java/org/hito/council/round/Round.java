@@ -294,12 +294,19 @@ public final class Round {
         end = new End(RoundStatus.WITHDRAWN, now, EndedBy.WITHDRAWN, null, grounds, null, null);
     }
 
-    /** Whether the person chairs the body today, did not submit the item and has no conflict of interest. */
-    boolean isChairedBy(UUID person) {
-        return roll.stream().anyMatch(seat -> seat.chairsToday() && seat.isHeldTodayBy(person))
-                && !person.equals(item().submitter())
-                && seatFor(person).filter(RollSeat::recused).isEmpty();
-    }
+    /** Whether the person chairs the body today and is impartial. */
+boolean isChairedBy(UUID person) {
+return roll.stream().anyMatch(seat -> seat.chairsToday() && seat.isHeldTodayBy(person)) && isImpartial(person);
+}
+
+/**
+     * Whether the person may preside over this vote, even without a ballot of their own. A successor who was kept off the roll is an author
+     * of the item or has a conflict of interest.
+     */
+boolean isImpartial(UUID person) {
+return seatFor(person).map(seat -> !seat.recused())
+.orElseGet(() -> !person.equals(item().submitter()) && roll.stream().noneMatch(seat -> seat.vacated() && seat.isHeldTodayBy(person)));
+}
 
     boolean waitsForAllPresent() {
         return call().inSession() && rule().waitForAllPresent();

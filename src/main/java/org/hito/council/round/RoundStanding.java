@@ -100,7 +100,7 @@ public final class RoundStanding {
     /** Whether the person presides over the vote and is not recused from it. */
     boolean presides(Round round) {
         return room(round)
-                .map(it -> person.equals(it.chair()) && round.seated(person).isGranted())
+                .map(it -> person.equals(it.chair()) && round.isImpartial(person))
                 .orElseGet(() -> round.isChairedBy(person));
     }
 
