@@ -350,6 +350,7 @@ class SpoiledRecordsIT {
             business_answer | service = NULL | service IS NOT NULL | need about
             business_answer | person = (SELECT id FROM person WHERE username = 'admin') | true | need actor
             initiative_milestone | decided = now() | status = 'PENDING' | milestone decidedAt
+            council_session | officers = replace(officers, 'CHAIR', 'SECRETARY') | status = 'CLOSED' | session officers
             council_session | grounds = 'Nada' | status = 'CLOSED' | session grounds
             council_session | ended_by = (SELECT id FROM person WHERE username = 'admin') | status = 'CLOSED' | session actor
             council_session_point | grounds = 'Nada' | grounds IS NULL | session grounds

@@ -28,8 +28,19 @@ record OfficerSuccession(Session session, List<SessionSeat> seats, Set<UUID> eli
                 .findFirst()
                 .orElse(null);
         Officers before = session.started() == null ? Officers.NONE : session.officers();
-        return before.with(Office.CHAIR, chair, regularChair(seats).noneMatch(it -> it.equals(chair)), now)
-                .with(Office.SECRETARY, secretary, !session.secretary().equals(secretary), now);
+        Officers chaired = handOver(before, Office.CHAIR, chair, named, now);
+        return handOver(chaired, Office.SECRETARY, secretary, named, now);
+    }
+
+    /** Before the first point, a named officer replaces the default one, who then does not appear in the minutes. */
+    private Officers handOver(Officers before, Office office, @Nullable UUID person, Map<Office, UUID> named, Instant now) {
+        boolean acting = office == Office.CHAIR
+                ? regularChair(seats).noneMatch(it -> it.equals(person))
+                : !session.secretary().equals(person);
+        boolean beforeFirstPoint = session.agenda().stream()
+                .allMatch(it -> it.round() == null && (it.status() == AgendaStatus.WAITING || it.status() == AgendaStatus.LEFT_OUT));
+        boolean replaces = named.containsKey(office) && beforeFirstPoint;
+        return (replaces && person != null ? before.replacing(office, person, acting) : before).with(office, person, acting, now);
     }
 
     /** The body's chair takes over on arrival. Otherwise the office only changes hands if somebody is named or leaves. */

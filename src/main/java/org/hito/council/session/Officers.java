@@ -52,4 +52,13 @@ public record Officers(List<OfficerTerm> terms) {
                         Stream.ofNullable(person).map(it -> new OfficerTerm(office, it, acting, at, null)))
                 .toList());
     }
+
+    /** Gives the current term of an office to another person, as if they had held it from its start. */
+    Officers replacing(Office office, UUID person, boolean acting) {
+        return new Officers(terms.stream()
+                .map(it -> it.office() == office && it.until() == null
+                        ? new OfficerTerm(office, person, acting, it.from(), null)
+                        : it)
+                .toList());
+    }
 }

@@ -96,6 +96,8 @@ class ActingOfficersTest extends SessionFixture {
 
         name(200, council.chair(), "secretary", colleague);
 
+        assertThat(read("$.officers[*].who.person")).isEqualTo(List.of(username(council.chair()), username(colleague)));
+
         assertThat(page(colleague, openPoint(colleague))).contains("Resumen para el consejo");
         approveAndSign(close(council.chair()), council.chair(), colleague);
     }

@@ -73,16 +73,15 @@ class AttendanceCorrectionTest extends SessionFixture {
         decideWithThreeOfFour();
         String path = minutes.replace("/api", "");
 
-        var flash = mvc.perform(post(path + "/attendance")
-                        .with(as.visitor(secretary))
+        var visitor = as.visitor(secretary);
+        mvc.perform(post(path + "/attendance")
+                        .with(visitor)
                         .param("seat", council.seats().get(1).toString())
                         .param("stay", "1").param("arrived", "09:00").param("left", "")
                         .param("mode", "ABSENT")
-                        .param("grounds", "Estaba de viaje"))
-                .andReturn()
-                .getFlashMap();
+                        .param("grounds", "Estaba de viaje"));
 
-        assertThat(Answer.of(mvc, 200, get(path + "/draft").with(as.visitor(secretary)).flashAttrs(flash)))
+        assertThat(Answer.of(mvc, 200, get(path + "/draft").with(visitor)))
                 .contains("votó en el punto 1", "Estaba de viaje</textarea>", "value=\"09:00\"");
     }
 
