@@ -16,7 +16,6 @@ import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeList;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.Projects;
@@ -34,6 +33,9 @@ import org.springframework.stereotype.Component;
 /** What stands on the start page of the acting person: what waits first, then what belongs to each of their roles. */
 @Component
 public class StartPage {
+
+    /** How many initiatives are rated to find those with the worst status. */
+    public static final int RATED_INITIATIVES = 20;
 
     private static final int TASKS = 5;
     private static final int DAYS_AHEAD = 30;
@@ -69,7 +71,6 @@ public class StartPage {
      *
      * @param awaited what waits and is no task
      * @param mine initiatives to whose team the reader belongs, the latest first
-     * @param others how many more of them there are
      * @param decided what councils decided about these initiatives in the last days
      * @param before what is or was before the reader's bodies, for those who belong to no team
      */
@@ -80,7 +81,6 @@ public class StartPage {
             List<AwaitedAct> awaited,
             List<Deadline> deadlines,
             List<InitiativeList.Row> mine,
-            int others,
             List<Round> decided,
             List<InitiativeList.Row> before,
             @Nullable List<Vote> votes,
@@ -147,7 +147,7 @@ public class StartPage {
         PersonView person = people.current();
         boolean audits = person.has(Role.AUDITOR);
         List<Vote> votes = votes(person);
-        List<InitiativeList.Row> mine = initiatives.latestOfMine(LINES);
+        List<InitiativeList.Row> mine = initiatives.latestOfMine(RATED_INITIATIVES);
         return new Desk(
                 person,
                 tasks.page(null, MyTasks.Scope.BOTH, null, TASKS),
@@ -156,11 +156,10 @@ public class StartPage {
                 deadlines.pending(
                         new Deadlines.Filter(null, null, calendar.today().plusDays(DAYS_AHEAD)), null, LINES),
                 mine,
-                mine.size() < LINES ? 0 : initiatives.countOfMine(PageLimit.MAX) - LINES,
                 mine.isEmpty()
                         ? List.of()
                         : rounds.decidedInMine(clock.instant().minus(NEWS), DECIDED),
-                votes != null && mine.isEmpty() ? initiatives.first(LINES) : List.of(),
+                votes != null && mine.isEmpty() ? initiatives.first(RATED_INITIATIVES) : List.of(),
                 votes,
                 groups(),
                 audits ? audit() : null,

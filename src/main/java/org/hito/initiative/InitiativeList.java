@@ -211,19 +211,6 @@ public class InitiativeList {
         return rows(" AND seen.whole", query -> query, rows);
     }
 
-    /** To how many of them the acting person belongs, counted no further than the cap. */
-    public int countOfMine(int cap) {
-        return jdbc.sql(
-                        """
-                        SELECT count(*) FROM (SELECT DISTINCT initiative FROM hito_past.team_today WHERE person = :person
-                          ORDER BY initiative LIMIT :cap) mine
-                        """)
-                .param("person", people.current().id())
-                .param("cap", cap)
-                .query(Integer.class)
-                .single();
-    }
-
     /** Ids of all initiatives of which the acting person sees more than the name. */
     public List<UUID> visible() {
         return ReadOnce.read(

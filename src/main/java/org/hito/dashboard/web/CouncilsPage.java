@@ -1,5 +1,6 @@
 package org.hito.dashboard.web;
 
+import org.hito.dashboard.StartPage;
 import java.util.List;
 import org.hito.council.ahead.SessionSchedule;
 import org.hito.council.body.Bodies;
@@ -22,7 +23,6 @@ class CouncilsPage {
 
     private static final int VOTES = 10;
     private static final int RECENT = 5;
-    private static final int INITIATIVES = 8;
 
     private final SessionSchedule schedule;
     private final RoundList rounds;
@@ -60,7 +60,7 @@ class CouncilsPage {
         model.addAttribute("minutes", latest);
         model.addAttribute(
                 "councilNames", bodies.names(latest.stream().map(Minutes::body).toList()));
-        model.addAttribute("initiatives", rows.worstFirst(initiatives.first(INITIATIVES)));
+        model.addAttribute("initiatives", rows.worstFirst(initiatives.first(StartPage.RATED_INITIATIVES)));
         return "portfolio/councils";
     }
 }

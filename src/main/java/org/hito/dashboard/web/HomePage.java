@@ -1,5 +1,6 @@
 package org.hito.dashboard.web;
 
+import org.hito.initiative.InitiativeList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,15 +38,18 @@ class HomePage {
         model.addAttribute("directs", desk.person().has(Role.DIRECTOR));
         model.addAttribute("administers", desk.person().has(Role.ADMINISTRATOR));
         model.addAttribute("steps", desk.person().has(Role.ADMINISTRATOR) ? steps.standing() : List.of());
+        List<InitiativeList.Row> candidates = desk.mine().isEmpty() ? desk.before() : desk.mine();
+        List<InitiativeRows.Line> shown = rows.worstFirst(candidates);
+        model.addAttribute("moreInitiatives", candidates.size() > shown.size());
         Map<Boolean, List<InitiativeRows.Line>> byAttention =
-                rows.worstFirst(desk.mine().isEmpty() ? desk.before() : desk.mine()).stream()
+                shown.stream()
                         .collect(Collectors.partitioningBy(line -> line.level().needsAttention()));
         model.addAttribute("attention", byAttention.get(true));
         model.addAttribute("withoutAlerts", byAttention.get(false));
         model.addAttribute("tasks", tasks(desk));
         model.addAttribute(
                 "notices",
-                desk.notices().stream().filter(it -> !saidAbove(it, desk)).toList());
+                desk.notices().stream().filter(it -> !saidAbove(it, shown)).toList());
         if (desk.audit() != null) {
             model.addAttribute(
                     "entries",
@@ -67,8 +71,8 @@ class HomePage {
     }
 
     /** The delay of an initiative is shown with its status; the notice stays in the inbox. */
-    private static boolean saidAbove(Notices.Notice notice, StartPage.Desk desk) {
+    private static boolean saidAbove(Notices.Notice notice, List<InitiativeRows.Line> shown) {
         return notice.event().equals(DELAY)
-                && desk.mine().stream().anyMatch(it -> it.id().equals(notice.initiative()));
+                && shown.stream().anyMatch(it -> it.row().id().equals(notice.initiative()));
     }
 }

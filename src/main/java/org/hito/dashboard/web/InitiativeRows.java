@@ -39,6 +39,8 @@ class InitiativeRows {
         }
     }
 
+    private static final int WORST = 8;
+
     private final InitiativeHealth health;
     private final InitiativeFrames frames;
     private final Delay delay;
@@ -62,9 +64,11 @@ class InitiativeRows {
                 .toList();
     }
 
+    /** Rates all of these initiatives and keeps those with the worst status. */
     List<Line> worstFirst(List<InitiativeList.Row> rows) {
         return of(rows).stream()
                 .sorted(Comparator.comparing(Line::level).reversed())
+                .limit(WORST)
                 .toList();
     }
 }
