@@ -68,6 +68,16 @@ class DemonstrationTest {
     }
 
     @Test
+    void the_advisers_have_met_once_and_will_meet_again() throws Exception {
+        JsonNode sessions = client.get("advisor3", "/api/sessions").body().path("items");
+        assertThat(sessions).extracting(it -> it.path("status").asString()).containsExactly("CONVENED", "CLOSED");
+        String minutes = client.get("advisor3", "/api/minutes?status=SIGNED").body().at("/items/0/id").asString();
+
+        assertThat(Paper.flat(Paper.text(client.bytes("director", "/api/minutes/" + minutes + "/pdf?lang=es"))))
+                .contains("Recomendaciones", "Presentar los indicadores por tamaño de empresa.");
+    }
+
+    @Test
     void twelve_projects_stand_at_every_gate_and_have_met_every_outcome() {
         JsonNode projects =
                 client.get("auditor", "/api/projects?limit=100").body().path("items");

@@ -16,7 +16,6 @@ import org.springframework.stereotype.Component;
 class DemoMinutes {
 
     private static final String PASSWORD = "hito-demo";
-    private static final String CHAIR = "chair";
     private static final String SECRETARY = "secretary";
 
     private final DemoActs acts;
@@ -30,11 +29,11 @@ class DemoMinutes {
     }
 
     /** The chair approves what was drafted and signs it. */
-    void approve(UUID body, String statement) {
+    void approve(UUID body, String chair, String statement) {
         UUID drafted = last(body);
-        acts.run(CHAIR, () -> runner.run(ApproveMinutes.class, Target.of(drafted)));
+        acts.run(chair, () -> runner.run(ApproveMinutes.class, Target.of(drafted)));
         acts.run(
-                CHAIR,
+                chair,
                 () -> runner.run(SignMinutes.class, Target.of(drafted), new SentSignature(PASSWORD, statement, null)));
     }
 
@@ -46,8 +45,8 @@ class DemoMinutes {
                 () -> runner.run(SignMinutes.class, Target.of(drafted), new SentSignature(PASSWORD, statement, null)));
     }
 
-    private UUID last(UUID body) {
-        return acts.as(CHAIR, () -> list.page(new MinutesList.Filter(body, null, null), null, 1)
+    UUID last(UUID body) {
+        return acts.as(SECRETARY, () -> list.page(new MinutesList.Filter(body, null, null), null, 1)
                 .items()
                 .get(0)
                 .id());

@@ -28,6 +28,7 @@ class DemoSeeding implements ApplicationRunner {
     private final DemoLife life;
     private final DemoResults results;
     private final DemoSession session;
+    private final DemoAdvice advice;
     private final DemoStock stock;
     private final DemoGroups groups;
     private final DemoProjects projects;
@@ -44,6 +45,7 @@ class DemoSeeding implements ApplicationRunner {
             DemoLife life,
             DemoResults results,
             DemoSession session,
+            DemoAdvice advice,
             DemoStock stock,
             DemoGroups groups,
             DemoProjects projects,
@@ -58,6 +60,7 @@ class DemoSeeding implements ApplicationRunner {
         this.life = life;
         this.results = results;
         this.session = session;
+        this.advice = advice;
         this.stock = stock;
         this.groups = groups;
         this.projects = projects;
@@ -98,6 +101,7 @@ class DemoSeeding implements ApplicationRunner {
         story.projects()
                 .forEach(it -> ways.put("projects:" + it.proposal().path("name").asString(), projects.of(it)));
         ways.put("projects:publication", publication.of(story.telling()));
+        ways.put("session:advice", advice.of(story.advice()));
         return ways;
     }
 }

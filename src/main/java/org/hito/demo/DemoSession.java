@@ -132,7 +132,7 @@ class DemoSession {
                 case 0 -> new Due(acts.as(SECRETARY, () -> convene(told, agenda(story))), 1, 0);
                 case 1 -> new Due(hold(told).plus(Duration.ofDays(1)), 2, 0);
                 case 2 -> {
-                    minutes.approve(bodies.council(), told.statement());
+                    minutes.approve(bodies.council(), "chair", told.statement());
                     yield new Due(acts.last().plus(UNTIL_SIGNED), MINUTES_CLOSED, 0);
                 }
                 default -> {

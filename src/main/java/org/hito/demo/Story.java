@@ -31,7 +31,25 @@ record Story(
         List<Finding> results,
         List<Gathering> groups,
         List<Venture> projects,
-        Telling telling) {
+        Telling telling,
+        Advice advice) {
+
+    /**
+     * Two sessions of an advisory council: one that was held, and the next one.
+     *
+     * @param council the name of the council
+     * @param absent usernames of the advisers who did not attend
+     * @param points the minutes of each point, as answers to the form {@code word-point}
+     */
+    record Advice(
+            String council,
+            String place,
+            String notice,
+            LocalDate held,
+            LocalDate next,
+            List<String> absent,
+            List<ObjectNode> points,
+            String statement) {}
 
     /**
      * A public page.

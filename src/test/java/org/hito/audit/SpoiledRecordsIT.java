@@ -75,6 +75,7 @@ class SpoiledRecordsIT {
             council_minutes | minutes | checkpoint | status = 'SIGNED'
             council_minutes_signature | minutes | statement person signed_at
             council_minutes_file | minutes | content
+            council_draft_wording | minutes | recommendations
             council_session | session | mode place planned status secretary second_call
             council_session_seat | session | holder position substitute
             values of council_session_point | session | round present needed

@@ -144,11 +144,11 @@ class AskedOnceIT {
                         Stream.of(
                                 "/bodies/"
                                         + id(
-                                                "SELECT body FROM council_session s JOIN council_body b ON b.id = s.body WHERE b.demo")),
+                                                "SELECT body FROM council_session s JOIN council_body b ON b.id = s.body WHERE b.demo AND b.kind = 'PROMOTER_COUNCIL'")),
                         Stream.of(
                                 "/sessions/"
                                         + id(
-                                                "SELECT s.id FROM council_session s JOIN council_body b ON b.id = s.body WHERE b.demo")),
+                                                "SELECT s.id FROM council_session s JOIN council_body b ON b.id = s.body WHERE b.demo AND b.kind = 'PROMOTER_COUNCIL'")),
                         tabs)
                 .flatMap(Function.identity())
                 .toList();

@@ -189,7 +189,7 @@ class BeforeItBeganIT {
     })
     void whoever_may_act_today_reads_the_whole_of_a_past_day(String who, String kind, String told, String like) {
         Map<String, Object> meeting = jdbc.queryForMap(
-                "SELECT id AS sessions, body AS bodies, convened_at FROM council_session ORDER BY planned LIMIT 1");
+                "SELECT id AS sessions, body AS bodies, convened_at FROM council_session WHERE body IN (SELECT id FROM council_body WHERE kind = 'PROMOTER_COUNCIL') ORDER BY planned LIMIT 1");
         boolean round = kind.equals("rounds");
         Object thing = round
                 ? jdbc.queryForObject(

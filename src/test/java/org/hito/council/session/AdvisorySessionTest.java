@@ -118,6 +118,19 @@ class AdvisorySessionTest {
     }
 
     @Test
+    void the_page_convenes_with_titles_alone() {
+        ObjectNode form = client.filled(director, council);
+        var request = post("/bodies/" + council + "/sessions/new").param("others[0].title", "Feria");
+        List.of("body", "date", "time", "minutes", "mode", "place", "secretary", "notice")
+                .forEach(field -> request.param(field, form.path(field).asString()));
+
+        Answer.of(mvc, 302, request.with(as.visitor(director)));
+
+        assertThat(read(director, "/api/sessions?body=" + council).at("/items/0/agenda/0/title").asString())
+                .isEqualTo("Feria");
+    }
+
+    @Test
     void serving_the_advisers_does_not_open_the_promoter_council() {
         String session = client.convened(scene.secretary(promoters), promoters.body());
 

@@ -1,5 +1,6 @@
 package org.hito.council.session.web;
 
+import org.hito.form.FormSchema;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Locale;
@@ -117,9 +118,12 @@ class SessionFormPages {
     /** The page offers only the oldest waiting items, and no voting options for an advisory council. */
     private Handed form(UUID body, @Nullable UUID agenda) {
         Handed form = matters.onPage(forms.form(ConveneSessionCommand.class, agenda == null ? body : agenda), "items");
-        return bodies.get(body).advisory()
-                ? form.offering(form.schema().without("others.heard", "others.onlyInSession", "others.secret"))
-                : form;
+        if (!bodies.get(body).advisory()) {
+            return form;
+        }
+        FormSchema schema = form.schema().without("others.heard", "others.onlyInSession", "others.secret");
+        boolean nothingWaits = schema.field("items").filter(it -> it.options().isEmpty()).isPresent();
+        return form.offering(nothingWaits ? schema.without("items", "others.before") : schema);
     }
 
     @TodayOnly

@@ -1,0 +1,137 @@
+package org.hito.demo;
+
+import org.hito.platform.CommunityCalendar;
+import java.time.LocalTime;
+import org.hito.council.session.SessionMode;
+import org.hito.council.session.ConveneSession;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.command.Commands;
+import org.hito.command.Target;
+import org.hito.council.body.Bodies;
+import org.hito.council.minutes.WordPoint;
+import org.hito.council.session.AgendaPoint;
+import org.hito.council.session.AttendanceMode;
+import org.hito.council.session.CloseSession;
+import org.hito.council.session.CountPoint;
+import org.hito.council.session.OpenPoint;
+import org.hito.council.session.SentWords;
+import org.hito.council.session.Session;
+import org.hito.council.session.SessionList;
+import org.hito.council.session.SessionSeat;
+import org.hito.council.session.TakeAttendance;
+import org.hito.workflow.task.FormCommands;
+import org.springframework.context.annotation.Profile;
+import org.springframework.stereotype.Component;
+import java.time.DayOfWeek;
+import org.hito.demo.DatedActs.Act;
+import org.hito.demo.Story.Advice;
+
+/** Holds a session of an advisory council, has its minutes signed, and convenes the next session. */
+@Component
+@Profile("demo")
+class DemoAdvice {
+
+    private static final String DIRECTOR = "director";
+    private static final String SECRETARY = "secretary";
+
+    /** The council has no chair, so the first adviser present presides. */
+    private static final String PRESIDING = "advisor1";
+
+    private static final int NOTICE_DAYS = 18;
+    private static final Duration PER_POINT = Duration.ofMinutes(30);
+
+    private final DemoActs acts;
+    private final DemoMinutes minutes;
+    private final Bodies bodies;
+    private final SessionList sessions;
+    private final TakeAttendance attendance;
+    private final FormCommands forms;
+    private final Commands commands;
+    private final ConveneSession convene;
+    private final CommunityCalendar calendar;
+
+    DemoAdvice(DemoActs acts, DemoMinutes minutes, Bodies bodies, SessionList sessions, TakeAttendance attendance, FormCommands forms, Commands commands,
+            ConveneSession convene,
+            CommunityCalendar calendar) {
+        this.acts = acts;
+        this.minutes = minutes;
+        this.bodies = bodies;
+        this.sessions = sessions;
+        this.attendance = attendance;
+        this.forms = forms;
+        this.commands = commands;
+        this.convene = convene;
+        this.calendar = calendar;
+    }
+
+    Way of(Advice advice) {
+        LocalDate held = weekday(advice.held());
+        LocalDate next = weekday(advice.next());
+        return new DatedActs(
+                acts,
+                List.of(
+                        new Act(DIRECTOR, held.minusDays(NOTICE_DAYS), () -> convene(advice, held)),
+                        new Act(SECRETARY, held, () -> hold(advice)),
+                        new Act(SECRETARY, held.plusDays(1), () -> writeMinutes(advice)),
+                        new Act(PRESIDING, held.plusDays(2), () -> minutes.approve(council(advice), PRESIDING, advice.statement())),
+                        new Act(SECRETARY, held.plusDays(3), true, () -> minutes.close(council(advice), advice.statement())),
+                        new Act(DIRECTOR, next.minusDays(NOTICE_DAYS), () -> convene(advice, next))));
+    }
+
+    private static LocalDate weekday(LocalDate day) {
+        return day.getDayOfWeek().compareTo(DayOfWeek.FRIDAY) > 0 ? day.with(DayOfWeek.FRIDAY) : day;
+    }
+
+    private void convene(Advice advice, LocalDate day) {
+        List<ConveneSession.Plan.Other> agenda = advice.points().stream()
+                .map(point -> new ConveneSession.Plan.Other(point.path("title").asString(), ""))
+                .toList();
+        convene.execute(new ConveneSession.Plan(
+                council(advice),
+                acts.id(SECRETARY),
+                calendar.at(day, LocalTime.of(17, 0)),
+                90,
+                SessionMode.IN_PERSON,
+                advice.place(),
+                advice.notice(),
+                List.of(),
+                agenda));
+    }
+
+    private void hold(Advice advice) {
+        Session session = sessions.page(new SessionList.Filter(council(advice), null), null, 1)
+                .items()
+                .get(0);
+        List<UUID> absent = advice.absent().stream().map(acts::id).toList();
+        Map<UUID, AttendanceMode> present = attendance.seats(session).stream()
+                .filter(seat -> !absent.contains(seat.holder()))
+                .collect(Collectors.toMap(SessionSeat::seat, seat -> AttendanceMode.IN_PERSON));
+        acts.run(SECRETARY, session.planned(), () -> attendance.execute(session.id(), present));
+        for (AgendaPoint point : session.agenda()) {
+            Target target = Target.of(session.id()).with("number", point.number());
+            acts.run(SECRETARY, acts.last(), () -> commands.run(OpenPoint.class, target, SentWords.NONE));
+            acts.run(SECRETARY, acts.last().plus(PER_POINT), () -> commands.run(CountPoint.class, target));
+        }
+        acts.run(SECRETARY, () -> commands.run(CloseSession.class, Target.of(session.id()), SentWords.NONE));
+    }
+
+    private void writeMinutes(Advice advice) {
+        Target draft = Target.of(minutes.last(council(advice)));
+        for (int i = 0; i < advice.points().size(); i++) {
+            forms.submit(WordPoint.class, draft.with("number", i + 1), advice.points().get(i));
+        }
+    }
+
+    private UUID council(Advice advice) {
+        return bodies.all().stream()
+                .filter(body -> body.name().equals(advice.council()))
+                .findFirst()
+                .orElseThrow()
+                .id();
+    }
+}
