@@ -65,7 +65,7 @@ class VotesWithoutQuorum implements AwaitedActs {
                                 .query(UUID.class)
                                 .list())
                         .stream()
-                        .filter(it -> VotesLeft.missing(it) != null && mayClose(it))
+                        .filter(it -> it.quorumIsOutOfReach() && mayClose(it))
                         .map(it -> new AwaitedAct(
                                 "council.round.without-quorum.awaited",
                                 Map.of("title", titles.say(it.item().title())),

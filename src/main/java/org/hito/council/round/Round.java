@@ -308,7 +308,9 @@ return seatFor(person).map(seat -> !seat.recused())
 .orElseGet(() -> !person.equals(item().submitter()) && roll.stream().noneMatch(seat -> seat.vacated() && seat.isHeldTodayBy(person)));
 }
 
-    boolean waitsForAllPresent() {
+    public boolean quorumIsOutOfReach() { return VotesLeft.missing(this) != null; }
+
+boolean waitsForAllPresent() {
         return call().inSession() && rule().waitForAllPresent();
     }
 
