@@ -77,6 +77,9 @@ public class AttendanceCorrections {
         if (!AttendanceEvidence.keepsOfficers(session, before, after)) {
             throw new StateMoved("problem.attendance-contradicts-office");
         }
+        if (!AttendanceEvidence.keepsEarlyStart(session, before, after)) {
+            throw new StateMoved("problem.attendance-contradicts-early-start");
+        }
         writer.attend(id, List.of(after));
         String note = words.attendanceCorrected(after.institution(), correction.grounds());
         writer.remark(id, new SessionRemark(currentActor.person(), clock.instant(), note));

@@ -61,4 +61,10 @@ public final class AttendanceEvidence {
                 .allMatch(term -> Stream.of(term.from(), Objects.requireNonNullElse(term.until(), ended))
                         .allMatch(at -> !before.had(term.person(), at) || after.had(term.person(), at)));
     }
+
+    /** The quorum for starting early is everybody. */
+    static boolean keepsEarlyStart(Session session, SessionSeat before, SessionSeat after) {
+        Instant started = Objects.requireNonNull(session.started());
+        return !session.isEarly(started) || !started.equals(before.arrived()) || started.equals(after.arrived());
+    }
 }

@@ -6,6 +6,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import java.time.Duration;
 import java.util.List;
+import org.hito.council.rule.CouncilRule;
 import org.hito.testing.Answer;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +55,17 @@ class AttendanceCorrectionTest extends SessionFixture {
         minutes = close(secretary);
 
         assertThat(correct(409, 2, "'mode':'IN_PERSON','left':'09:20'")).contains("cambiaría el quórum");
+    }
+
+    @Test
+    void a_session_that_started_early_keeps_everybody_at_its_start() {
+        convene(CouncilRule.SIMPLE);
+        clock.moveTo(planned.minus(Duration.ofHours(2)));
+        attend(secretary, "0", "1", "2", "3", "4");
+        minutes = close(secretary);
+
+        assertThat(correct(409, 4, "'mode':'ABSENT'")).contains("comenzó antes de la hora");
+        correct(200, 4, "'mode':'REMOTE'");
     }
 
     @Test
