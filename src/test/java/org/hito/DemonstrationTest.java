@@ -54,12 +54,9 @@ class DemonstrationTest {
         String text = Paper.flat(Paper.text(client.bytes("chair", "/api/minutes/" + id + "/pdf?lang=es")));
 
         assertThat(text)
-                .contains("Asistieron 7 de 7 miembros")
-                .contains("Elena Cadavid Toro, en representación de Adriana Vélez Castaño")
-                .contains("después del inicio")
-                .contains("Textil/Confección, Diseño y Moda (Hito): Aprobado con condiciones")
-                .contains("Servicios de Medicina y Odontología (Hito): Devuelto")
-                .contains("Tecnologías de la Información y las Comunicaciones (Hito): Sin quórum")
+                .contains("Sesión ordinaria", "de un total de siete", "Los asistentes aprobaron")
+.contains("Elena Cadavid Toro (suplente de Adriana Vélez Castaño)")
+.containsSubsequence("Punto 1.", "Textil/Confección, Diseño y Moda", "sujeto a las condiciones", "Punto 2.", "Servicios de Medicina y Odontología", "Devuelto para ajustes", "Punto 3.", "Tecnologías de la Información y las Comunicaciones", "No hubo quórum")
                 .contains("Demostrar la fuente de los recursos del segundo año")
                 .contains("Firmar el convenio de uso del laboratorio textil con la universidad")
                 .contains("Nuestra entidad es dueña de dos de las clínicas que se benefician.");

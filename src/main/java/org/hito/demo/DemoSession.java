@@ -19,6 +19,7 @@ import org.hito.council.round.Recuse;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.SentRecusal;
 import org.hito.council.session.AgendaPoint;
+import org.hito.council.session.ApproveAgenda;
 import org.hito.council.session.AttendanceMode;
 import org.hito.council.session.CloseSession;
 import org.hito.council.session.ConveneSession;
@@ -36,6 +37,7 @@ import org.hito.demo.Story.Cast;
 import org.hito.demo.Story.Life;
 import org.hito.demo.Story.Point;
 import org.hito.demo.Story.Sitting;
+import org.hito.identity.erasure.ErasablePeople.Due;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
@@ -199,7 +201,8 @@ class DemoSession {
         Map<UUID, AttendanceMode> moves = new HashMap<>();
         point.attendance().forEach((member, mode) -> moves.put(seat(seats, member), mode));
         acts.run(SECRETARY, begin.plus(A_MOMENT), () -> attendance.execute(id, moves));
-        Instant now = begin.plus(A_MOMENT.multipliedBy(3));
+        if (at.number() == 1) { acts.run(SECRETARY, begin.plus(A_MOMENT.multipliedBy(2)), () -> runner.run(ApproveAgenda.class, Target.of(id))); }
+Instant now = begin.plus(A_MOMENT.multipliedBy(3));
         acts.run(
                 SECRETARY,
                 now,

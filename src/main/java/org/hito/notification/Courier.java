@@ -3,10 +3,12 @@ package org.hito.notification;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.hito.identity.Addressee;
 import org.hito.notification.smtp.FailureReason;
 import org.hito.notification.smtp.FailureReason.Effect;
+import org.hito.notification.smtp.Masked;
 import org.hito.notification.smtp.SendFailed;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,13 +30,15 @@ class Courier {
 
     private final MailTable mails;
     private final MailReaders readers;
+private final NoticeTable notices;
+private final Kinds kinds;
     private final Optional<MailDoor> door;
     private final Clock clock;
     private volatile boolean serverAway;
 
-    Courier(MailTable mails, MailReaders readers, ObjectProvider<MailDoor> door, Clock clock) {
+    Courier(MailTable mails, MailReaders readers, NoticeTable notices, Kinds kinds, ObjectProvider<MailDoor> door, Clock clock) {
         this.mails = mails;
-        this.readers = readers;
+        this.readers = readers; this.notices = notices; this.kinds = kinds;
         this.door = Optional.ofNullable(door.getIfAvailable());
         this.clock = clock;
     }
@@ -56,7 +60,7 @@ class Courier {
             if (reader == null) {
                 throw new SendFailed(FailureReason.RECIPIENT_REJECTED, "no-address");
             }
-            open.send(mail, reader);
+            open.send(mail, reader, open.shows() ? List.of() : attachments(mail));
             mails.sent(mail.id(), now());
             if (mail.kind().equals(Mail.ACCOUNT) && !open.shows()) {
                 mails.forgetSecret(mail.id());
@@ -78,7 +82,17 @@ class Courier {
         }
     }
 
-    /** Once when the server goes away and once when it is back. */
+    /** Every mail links to its files, so one that cannot be produced does not hold the mail back. */
+private List<Attachment> attachments(Mail mail) {
+try {
+return mail.person() == null ? List.of() : kinds.attachments(notices.ofMail(mail.id()), mail.person());
+} catch (RuntimeException e) {
+LOG.error("Mail {} is sent without its attachments: {}", mail.id(), Masked.cause(e));
+return List.of();
+}
+}
+
+/** Once when the server goes away and once when it is back. */
     private void told(boolean away, String reason) {
         if (away != serverAway) {
             serverAway = away;

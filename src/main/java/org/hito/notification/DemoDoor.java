@@ -1,5 +1,6 @@
 package org.hito.notification;
 
+import java.util.List;
 import org.hito.identity.Addressee;
 import org.hito.identity.DemoProfile;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -13,7 +14,7 @@ import org.springframework.stereotype.Component;
 class DemoDoor implements MailDoor {
 
     @Override
-    public void send(Mail mail, Addressee reader) {
+    public void send(Mail mail, Addressee reader, List<Attachment> attachments) {
         // it is where people read it already
     }
 

@@ -3,6 +3,7 @@ package org.hito.notification;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
@@ -35,4 +36,8 @@ class Kinds {
                 .findFirst()
                 .flatMap(it -> it.news(occasion));
     }
+
+List<Attachment> attachments(List<Occasion> occasions, UUID recipient) {
+return occasions.stream().flatMap(occasion -> kinds.stream().filter(it -> it.name().equals(occasion.kind())).flatMap(it -> it.attachments(occasion, recipient).stream())).toList();
+}
 }

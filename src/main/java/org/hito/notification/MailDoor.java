@@ -1,5 +1,6 @@
 package org.hito.notification;
 
+import java.util.List;
 import org.hito.identity.Addressee;
 import org.hito.notification.smtp.SendFailed;
 
@@ -7,7 +8,7 @@ import org.hito.notification.smtp.SendFailed;
 interface MailDoor {
 
     /** Returns when the server has accepted the mail, and throws {@link SendFailed} otherwise. */
-    void send(Mail mail, Addressee reader);
+    void send(Mail mail, Addressee reader, List<Attachment> attachments);
 
     /** What the administrator reads about it. */
     String name();

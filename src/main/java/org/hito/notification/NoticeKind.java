@@ -1,6 +1,8 @@
 package org.hito.notification;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * A kind of thing that people can be told of; each chooses how often. A new kind is one class that implements this, listens to
@@ -23,4 +25,7 @@ interface NoticeKind {
      * language of the reader.
      */
     Optional<News> news(Occasion occasion);
+
+/** The files for one recipient. They are read when the mail is sent, and are not stored with it. */
+default List<Attachment> attachments(Occasion occasion, UUID recipient) { return List.of(); }
 }

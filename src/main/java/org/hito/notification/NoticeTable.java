@@ -65,4 +65,9 @@ class NoticeTable {
                 .params(occasion, person)
                 .update();
     }
+
+/** The occasions that a mail reports. */
+List<Occasion> ofMail(UUID mail) {
+return jdbc.sql("SELECT o.* FROM notification_notice n JOIN notification_outbox o ON o.id = n.occasion WHERE n.mail = ? ORDER BY o.at, o.id").param(mail).query(OutboxTable.OCCASION).list();
+}
 }

@@ -114,7 +114,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
         }
         Mail mail = mail(administrator, address);
         try {
-            door.send(mail, new Addressee(mail.id(), address, address));
+            door.send(mail, new Addressee(mail.id(), address, address), List.of());
             return new TestMailResult(true, null, phrases.say("notification.test.sent", Map.of("to", address)), null);
         } catch (SendFailed failure) {
             return failed(failure.reason(), failure.detail());

@@ -3,10 +3,12 @@ package org.hito.notification;
 import jakarta.activation.DataHandler;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.AddressException;
+import jakarta.mail.internet.ContentDisposition;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeBodyPart;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeMultipart;
+import jakarta.mail.internet.ParameterList;
 import jakarta.mail.util.ByteArrayDataSource;
 import java.io.UnsupportedEncodingException;
 import java.nio.charset.StandardCharsets;
@@ -53,9 +55,9 @@ class SmtpDoor implements MailDoor {
     }
 
     @Override
-    public void send(Mail mail, Addressee reader) {
+    public void send(Mail mail, Addressee reader, List<Attachment> attachments) {
         try {
-            sender.send(message(mail, reader));
+            sender.send(message(mail, reader, attachments));
         } catch (MessagingException | UnsupportedEncodingException e) {
             throw new SendFailed(FailureReason.MESSAGE_REJECTED, Masked.cause(e));
         }
@@ -72,7 +74,7 @@ class SmtpDoor implements MailDoor {
         }
     }
 
-    private MimeMessage message(Mail mail, Addressee reader) throws MessagingException, UnsupportedEncodingException {
+    private MimeMessage message(Mail mail, Addressee reader, List<Attachment> attachments) throws MessagingException, UnsupportedEncodingException {
         InternetAddress from = from();
         MimeMessage message = sender.newMessage();
         message.setFrom(from);
@@ -85,7 +87,7 @@ class SmtpDoor implements MailDoor {
         if (mail.person() != null) {
             message.setHeader("List-Unsubscribe", "<" + settings.publicUrl() + "/me/notifications>");
         }
-        message.setContent(content(mail));
+        message.setContent(content(mail, attachments));
         message.saveChanges();
         // Saving generates a Message-ID, so ours is set afterwards.
         message.setHeader("Message-ID", messageId(mail, from));
@@ -99,11 +101,11 @@ class SmtpDoor implements MailDoor {
     }
 
     /** An entry for calendars is another form of the mail, so that readers offer to take it in; several are parts of their own. */
-    private static MimeMultipart content(Mail mail) throws MessagingException {
+    private static MimeMultipart content(Mail mail, List<Attachment> attachments) throws MessagingException {
         MimeMultipart words = new MimeMultipart("alternative", text(mail.plain(), "plain"), text(mail.html(), "html"));
         List<String> files = mail.calendar() == null ? List.of() : CalendarFile.each(mail.calendar());
         MimeMultipart content = words;
-        if (files.size() > 1) {
+        if (files.size() > 1 || !attachments.isEmpty()) {
             MimeBodyPart letter = new MimeBodyPart();
             letter.setContent(words);
             content = new MimeMultipart("mixed", letter);
@@ -111,8 +113,21 @@ class SmtpDoor implements MailDoor {
         for (String file : files) {
             content.addBodyPart(calendar(file));
         }
-        return content;
+        for (Attachment attachment : attachments) { content.addBodyPart(pdf(attachment)); }
+return content;
     }
+
+private static MimeBodyPart pdf(Attachment attachment) throws MessagingException {
+MimeBodyPart part = new MimeBodyPart();
+part.setDataHandler(new DataHandler(new ByteArrayDataSource(attachment.content(), "application/pdf")));
+// setFileName would encode the name in the JVM's default charset.
+ParameterList name = new ParameterList();
+name.set("filename", attachment.name(), UTF_8);
+part.setHeader("Content-Disposition", new ContentDisposition(MimeBodyPart.ATTACHMENT, name).toString());
+part.setHeader("Content-Type", "application/pdf");
+part.setHeader("Content-Transfer-Encoding", "base64");
+return part;
+}
 
     private static MimeBodyPart calendar(String file) throws MessagingException {
         MimeBodyPart part = new MimeBodyPart();

@@ -66,7 +66,7 @@ public class PdfPrinter {
     /** @param begun takes the number of each page when it begins to be drawn, the first one 0 */
     public byte[] print(PdfSheet sheet, IntConsumer begun) {
         String page = templates.process(sheet.template(), new Context(sheet.language(), sheet.values()));
-        String all = Sha256.hex(sheet.id() + " " + sheet.at() + " " + page);
+        String all = Sha256.hex(sheet.id() + " " + sheet.at() + " " + sheet.archival() + " " + page);
         byte[] known = printed.get(all);
         if (known != null) {
             return known;
@@ -83,7 +83,8 @@ public class PdfPrinter {
             printed.getDocumentInformation().setCreationDate(calendar(sheet));
             printed.getDocumentInformation().setModificationDate(calendar(sheet));
             printed.getDocument().getTrailer().setItem(COSName.ID, identifier(sheet));
-            printed.save(bytes);
+            if (sheet.archival()) { ArchivalPdf.complete(printed, sheet.at()); }
+printed.save(bytes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -63,7 +63,8 @@ class CouncilOfSevenInBrowserIT {
                 .plus(Duration.ofMinutes(4)));
         there(Map.of("council5", "ABSENT", "council6", "ABSENT", "council3", "SUBSTITUTE", "council4", "REMOTE"));
 
-        open(1);
+        phone("secretary").open(session).tap("form[action$='/agenda/approve'] button");
+open(1);
         recuse("council2");
         byKeys("chair");
         conditional("council1", "Firmar el convenio");
@@ -71,6 +72,7 @@ class CouncilOfSevenInBrowserIT {
         there(Map.of("council5", "IN_PERSON"));
         conditional("substitute", "Sumar dos universidades");
         conditional("council5", "Firmar el convenio");
+count(1);
 
         open(2);
         for (String member : List.of("chair", "council1", "council2", "council5")) {
@@ -78,6 +80,7 @@ class CouncilOfSevenInBrowserIT {
             phone(member).page.fill("form.ballot textarea[name=grounds]", "Falta el mapa del cluster.");
             cast(member);
         }
+count(2);
 
         there(Map.of("council1", "ABSENT", "council3", "ABSENT", "council4", "ABSENT", "council5", "ABSENT"));
         open(3);
@@ -99,19 +102,18 @@ class CouncilOfSevenInBrowserIT {
         String words = Paper.text(pdf).replaceAll("Acta núm\\. \\d+ · [^/]* / \\d+ ", "");
         assertThat(words)
                 .contains("Medio de convocatoria Por correo electrónico a cada miembro")
-                .contains("Asistieron 6 de 7 miembros.")
-                .contains(name("substitute") + ", en representación de " + name("council3") + " Por suplente")
-                .containsPattern(name("council5") + " Presencial \\d\\d:\\d\\d, después del inicio")
-                .contains("(Miembro) " + name("council6") + " No asistió")
-                .contains(name("council2") + ": Impedimento declarado.")
-                .contains("A favor 1 A favor con condiciones 3 Por devolver 0 En contra 0 Abstención 0 Sin emitir 2")
-                .contains("Firmar el convenio", "Sumar dos universidades", "Por devolver 4", "No hubo quórum")
+                .contains("Sesión ordinaria", "de un total de siete", "Los asistentes aprobaron")
+.contains(name("substitute") + " (suplente de " + name("council3") + ")")
+.containsPattern("Presencial, (desde las|de) \\d\\d:\\d\\d")
+.contains("Ausentes " + name("council6"))
+.containsPattern(name("council2") + ", de [^:]*, declaró un impedimento")
+.contains("Firmar el convenio", "Sumar dos universidades")
                 .contains("El acta está firmada y no admite cambios.");
-        List<String> outcomes = List.of("Aprobado con condiciones.", "Devuelto.", "Sin quórum.");
+        List<String> outcomes = List.of("Aprobado con un voto a favor y tres condicionados", "Devuelto para ajustes con cuatro votos", "No hubo quórum");
         for (int i = 0; i < items.size(); i++) {
             String title = one("SELECT title FROM council_item WHERE id = ?::uuid", String.class, items.get(i));
             assertThat(Paper.tight(words))
-                    .contains(Paper.tight("%d. %s (Hito): %s".formatted(i + 1, title, outcomes.get(i))));
+                    .containsSubsequence(Paper.tight("Punto %d. %s".formatted(i + 1, title)), Paper.tight(outcomes.get(i)));
         }
     }
 
@@ -162,7 +164,10 @@ class CouncilOfSevenInBrowserIT {
         phone("secretary").open(session).tap("form[action$='/items/" + point + "/open'] button");
     }
 
-    private void recuse(String member) {
+    /** The vote waits for everyone present, so the chair closes it. */
+private void count(int point) { sure(phone("chair").open(session), "form[action$='/items/" + point + "/count'] button"); }
+
+private void recuse(String member) {
         Visitor visitor = phone(member).open(session).tap("a.go-vote");
         visitor.tap("details.act:has(form[action$='/recusals']) summary");
         visitor.page.fill("#recuse-grounds", "Mi entidad es proveedora de la iniciativa.");

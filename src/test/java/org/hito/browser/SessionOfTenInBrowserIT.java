@@ -133,34 +133,29 @@ class SessionOfTenInBrowserIT {
     }
 
     private static void says(String words) {
-        assertThat(between(words, "Orden del día ", " Punto 1."))
+        assertThat(between(words, "fue el siguiente: ", " Punto 1."))
                 .isEqualTo(String.join(
                         " ",
-                        "1. Aprobación del acta núm. 1 (Acta anterior): Aprobado.",
-                        "2. M1 Actores movilizados (Hito): Aprobado.",
-                        "3. M1 Actores movilizados (Hito): Devuelto.",
-                        "4. Laboratorio compartido (Proyecto): Aprobado.",
-                        "5. Sede de la feria (Elección): Itagüí.",
-                        "6. Informe del observatorio (Informativo): Informado.",
-                        "7. Reglamento interno (Asunto estratégico): Aprobado.",
-                        "8. Retiro de un aliado (Asunto estratégico): Aprobado.",
-                        "9. Calendario (Asunto estratégico): Aprobado.",
-                        "10. Convenio marco (Asunto estratégico): Sin quórum."));
-        assertThat(point(words, 1)).contains("A favor (5): member0, member1, member2, member3, member4.");
-        assertThat(point(words, 2)).contains("A favor (3): member1, member2, member3.");
-        assertThat(point(words, 3)).contains("Por devolver (3): member0, member1, member2.");
-        assertThat(point(words, 4)).contains("A favor (3): member0, member3, member4.");
-        assertThat(point(words, 5))
-                .contains("Plaza Mayor (1): member2. Itagüí (3): member0, member1, member3. Rionegro (1): member4.");
-        assertThat(point(words, 6))
-                .contains("presenta Ana Gómez", "El Consejo se dio por informado, con 5 miembros presentes.");
-        assertThat(point(words, 7)).contains("Nadie se opuso a aprobarlo.");
-        assertThat(point(words, 8))
-                .contains("Votación secreta. A favor: 4. En contra: 1.")
-                .doesNotContain("member");
-        assertThat(point(words, 9)).contains("A favor (3): member0, member1, member2.");
-        assertThat(between(words, "Punto 10.", "Cierre"))
-                .contains("No hubo quórum: 2 miembros presentes; se requerían 3.");
+                        "1. Aprobación del acta núm. 1",
+                        "2. M1 Actores movilizados",
+                        "3. M1 Actores movilizados",
+                        "4. Laboratorio compartido",
+                        "5. Sede de la feria",
+                        "6. Informe del observatorio",
+                        "7. Reglamento interno",
+                        "8. Retiro de un aliado",
+                        "9. Calendario",
+                        "10. Convenio marco"));
+        assertThat(point(words, 1)).contains("Aprobado", "cinco votos a favor");
+assertThat(point(words, 2)).contains("Aprobado con tres votos a favor.", "Votaron a favor member1, member2 y member3.");
+assertThat(point(words, 3)).contains("Devuelto para ajustes", "Votaron por la devolución member0, member1 y member2.");
+assertThat(point(words, 4)).contains("Aprobado con tres", "Votaron a favor member0, member3 y member4.");
+assertThat(point(words, 5)).contains("eligió: Itagüí.", "tres votos por Itagüí, un voto por Plaza Mayor y un voto por Rionegro", "Por Itagüí votaron member0, member1 y member3.");
+assertThat(point(words, 6)).contains("a cargo de Ana Gómez", "El Consejo se dio por informado.");
+assertThat(point(words, 7)).contains("Aprobado sin objeciones");
+assertThat(point(words, 8)).contains("Aprobado con cuatro votos a favor y uno en contra. La votación fue secreta.").doesNotContain("member");
+assertThat(point(words, 9)).contains("Aprobado con tres", "Votaron a favor member0, member1 y member2.");
+assertThat(between(words, "Punto 10.", "Cierre")).contains("No hubo quórum", "dos estaban presentes", "El quórum era de tres.");
     }
 
     private static String point(String words, int number) {

@@ -94,7 +94,7 @@ class MailEncodingIT {
         NotificationSettings settings =
                 new NotificationSettings(url, from, LocalTime.NOON, 1, Duration.ZERO, false, Duration.ZERO);
         new SmtpDoor(sender, settings, new CommunityProfile("Comunidad", ZoneOffset.UTC), "", "")
-                .send(mail, new Addressee(id, party.name(), party.address()));
+                .send(mail, new Addressee(id, party.name(), party.address()), List.of());
     }
 
     /** Runs in a JVM of its own, because the default charset is fixed at startup. */

@@ -14,6 +14,7 @@ import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import jakarta.mail.Multipart;
 import jakarta.mail.Part;
+import jakarta.mail.internet.MimeBodyPart;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeMultipart;
 import java.net.ServerSocket;
@@ -34,6 +35,12 @@ import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.council.minutes.ApproveMinutes;
 import org.hito.council.minutes.MinutesList;
+import org.hito.council.minutes.MinutesPaper;
+import org.hito.council.minutes.Paper;
+import org.hito.council.minutes.SentSignature;
+import org.hito.council.minutes.SentVote;
+import org.hito.council.minutes.SignMinutes;
+import org.hito.council.minutes.TellWrittenVote;
 import org.hito.council.session.AttendanceMode;
 import org.hito.council.session.CloseSession;
 import org.hito.council.session.ConveneSession;
@@ -61,6 +68,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.web.servlet.MockMvc;
@@ -129,7 +137,10 @@ class SmtpIT {
     @Autowired
     ObjectProvider<MailDoor> doors;
 
-    private Optional<GreenMail> server = Optional.empty();
+    @Autowired
+MinutesPaper minutesPaper;
+
+private Optional<GreenMail> server = Optional.empty();
 
     @DynamicPropertySource
     static void port(DynamicPropertyRegistry registry) {
@@ -492,7 +503,46 @@ class SmtpIT {
         assertThat(ids(smtp)).doesNotHaveDuplicates();
     }
 
-    private static List<String> recipients(GreenMail smtp) {
+    @Test
+void members_get_the_signed_minutes_and_the_team_gets_its_extract() throws Exception {
+GreenMail smtp = started();
+Council council = scene.council(3);
+UUID chair = council.members().get(0);
+UUID secretary = scene.person("secretary", "SECRETARY");
+Before before = scene.called(council, "M1 Añoranza");
+scene.approve(before, 0);
+scene.approve(before, 1);
+String username = jdbc.queryForObject("SELECT username FROM person WHERE id = ?", String.class, secretary);
+UUID id = scene.as(chair, () -> runner.run(TellWrittenVote.class, Target.of(scene.round(before).id()), new SentVote(username, null))).id();
+scene.run(chair, () -> runner.run(ApproveMinutes.class, Target.of(id)));
+sign(secretary, id);
+rounds.round();
+smtp.purgeEmailFromAllMailboxes();
+
+sign(chair, id);
+rounds.round();
+
+assertThat(recipients(smtp)).containsExactlyInAnyOrderElementsOf(addresses(List.of(chair, council.members().get(1), council.members().get(2), secretary, council.director(), council.professional())));
+var minutes = attachment(smtp, council.members().get(2));
+assertThat(minutes.getFileName()).startsWith("Acta núm. 1 - Consejo").endsWith(".pdf");
+assertThat(minutes.getInputStream()).hasBinaryContent(minutesPaper.of(minutesList.find(id).orElseThrow(), "es"));
+assertThat(Paper.text(attachment(smtp, council.director()).getInputStream().readAllBytes())).contains("Extracto", "M1 Añoranza", "Aprobado con dos votos a favor.");
+}
+
+private void sign(UUID person, UUID minutes) {
+String password = "correct horse battery";
+jdbc.update("UPDATE person SET password_hash = ? WHERE id = ?", new BCryptPasswordEncoder(4).encode(password), person);
+scene.run(person, () -> runner.run(SignMinutes.class, Target.of(minutes), new SentSignature(password, "Conforme", null)));
+}
+
+private static MimeBodyPart attachment(GreenMail smtp, UUID person) throws Exception {
+MimeMessage mail = smtp.getReceivedMessages()[recipients(smtp).indexOf(NotificationScene.address(person))];
+MimeMultipart parts = (MimeMultipart) mail.getContent();
+assertThat(parts.getCount()).isEqualTo(2);
+return (MimeBodyPart) parts.getBodyPart(1);
+}
+
+private static List<String> recipients(GreenMail smtp) {
         return Arrays.stream(smtp.getReceivedMessages())
                 .map(it -> {
                     try {

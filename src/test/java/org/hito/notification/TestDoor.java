@@ -18,7 +18,7 @@ class TestDoor implements MailDoor {
     volatile Optional<SendFailed> shut = Optional.empty();
 
     @Override
-    public void send(Mail mail, Addressee reader) {
+    public void send(Mail mail, Addressee reader, List<Attachment> attachments) {
         shut.ifPresent(it -> {
             throw it;
         });

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param checkpoint as they print it, or null
  */
-record ToldMinutes(UUID id, UUID body, @Nullable String checkpoint) {
+record ToldMinutes(UUID id, UUID body, @Nullable String checkpoint, boolean hasAnnex) {
 
     static ToldMinutes of(Minutes minutes) {
-        return new ToldMinutes(minutes.id(), minutes.body(), minutes.checkpoint());
+        return new ToldMinutes(minutes.id(), minutes.body(), minutes.checkpoint(), !minutes.spanish().annex().isEmpty());
     }
 }

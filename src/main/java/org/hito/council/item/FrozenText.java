@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** What a council is asked, line by line, as it was written; what enumerates begins with a bullet, and names each thing once. */
 public final class FrozenText {
 
-    static final String BULLET = "• ";
+    public static final String BULLET = "• ";
 
     private FrozenText() {}
 

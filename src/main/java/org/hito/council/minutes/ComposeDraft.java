@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.hito.council.minutes.MinutesText.Part;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
+import org.hito.platform.CommunityCalendar;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
@@ -24,26 +25,27 @@ class ComposeDraft {
 
     private final MessageSource texts;
     private final People people;
+private final CommunityCalendar calendar;
 
-    ComposeDraft(MessageSource texts, People people) {
+    ComposeDraft(MessageSource texts, People people, CommunityCalendar calendar) {
         this.texts = texts;
-        this.people = people;
+        this.people = people; this.calendar = calendar;
     }
 
     /** @param points in the order in which the minutes tell them */
     CanonicalText.Both compose(CanonicalText.Both record, List<DraftPoint> points, List<AgreedTask> tasks) {
-        Map<UUID, String> names = names(points, tasks);
+        Map<UUID, String> names = names(tasks);
         Set<DraftPoint> renamed = points.stream()
                 .filter(it -> !it.beside() && it.isRenamed(title(record, it.number())))
                 .collect(Collectors.toSet());
         return new CanonicalText.Both(
-                compose(record.es(), points, renamed, tasks, new DraftWords(texts, OF_RECORD, names)),
-                compose(record.en(), points, renamed, tasks, new DraftWords(texts, Locale.ENGLISH, names)));
+                compose(record.es(), points, renamed, tasks, new Wording(texts, OF_RECORD, calendar, names)),
+                compose(record.en(), points, renamed, tasks, new Wording(texts, Locale.ENGLISH, calendar, names)));
     }
 
     /** What the record calls the point. */
     String title(CanonicalText.Both record, int number) {
-        DraftWords words = new DraftWords(texts, OF_RECORD, Map.of());
+        DraftWords words = new DraftWords(texts, OF_RECORD);
         return number == DraftPoint.BESIDE
                 ? words.say("beside")
                 : of(record.es(), number)
@@ -53,7 +55,7 @@ class ComposeDraft {
     }
 
     String beside(String title, Locale language) {
-        return new DraftWords(texts, language, Map.of()).beside(title);
+        return new DraftWords(texts, language).beside(title);
     }
 
     /** What the record says of the point, in the words of the minutes. */
@@ -63,70 +65,62 @@ class ComposeDraft {
                 .toList();
     }
 
-    private Map<UUID, String> names(List<DraftPoint> points, List<AgreedTask> tasks) {
+    private Map<UUID, String> names( List<AgreedTask> tasks) {
         return people
-                .all(Stream.concat(
-                                writers(points),
-                                tasks.stream().map(it -> it.what().person()).filter(Objects::nonNull))
+                .all(tasks.stream().map(it -> it.what().person()).filter(Objects::nonNull)
                         .collect(Collectors.toSet()))
                 .values()
                 .stream()
                 .collect(Collectors.toMap(PersonView::id, PersonView::displayName));
     }
 
-    private static Stream<UUID> writers(List<DraftPoint> points) {
-        return points.stream()
-                .map(DraftPoint::wording)
-                .filter(Objects::nonNull)
-                .map(DraftPoint.Wording::by)
-                .distinct();
-    }
+    
 
     private MinutesText compose(
             MinutesText record,
             List<DraftPoint> points,
             Set<DraftPoint> renamed,
             List<AgreedTask> tasks,
-            DraftWords words) {
-        List<Part> parts = record.parts();
+            Wording wording) {
+DraftWords words = new DraftWords(texts, wording.locale());
+List<Part> parts = record.parts();
         int from = IntStream.range(0, parts.size())
-                .filter(i -> parts.get(i).point() != null)
+                .filter(i -> parts.get(i).point() != null || parts.get(i).section() == MinutesText.Section.FOLLOW_UP)
                 .findFirst()
                 .orElse(parts.size() - 1);
         List<Part> written = new ArrayList<>(parts.subList(0, from));
         points.forEach(point -> written.addAll(worded(
                 of(record, point.number()),
                 point,
-                tasks.stream().filter(it -> it.point() == point.number()).toList(),
+                
                 renamed.contains(point),
                 words)));
-        parts.subList(from, parts.size()).stream()
-                .filter(it -> it.point() == null)
+        FollowUpSection.withTasks(record, tasks, wording).ifPresent(written::add);
+parts.subList(from, parts.size()).stream()
+                .filter(it -> it.point() == null && it.section() != MinutesText.Section.FOLLOW_UP)
                 .forEach(written::add);
-        return new MinutesText(record.title(), record.body(), signed(written, points, words), record.annex());
+        return new MinutesText(record.title(), record.body(), written, record.annex());
     }
 
     private static List<Part> worded(
-            List<Part> record, DraftPoint point, List<AgreedTask> tasks, boolean renamed, DraftWords words) {
+            List<Part> record, DraftPoint point, boolean renamed, DraftWords words) {
         DraftPoint.Wording wording = point.wording();
         if (wording == null) {
             return record;
         }
-        List<Part> agreed = new ArrayList<>();
+        List<Part> recommendations = new ArrayList<>();
         if (!wording.recommendations().isEmpty()) {
             List<String> lines = wording.recommendations().lines().toList();
-            agreed.add(new Part(3, words.say("recommendations"), List.of(), lines, null, point.number()));
+            recommendations.add(new Part(3, words.say("recommendations"), List.of(), lines, null, point.number()));
         }
-        if (!tasks.isEmpty()) {
-            agreed.add(words.agreed(tasks, point.number()));
-        }
+        
         List<String> discussed = wording.discussed()
                 .lines()
                 .map(String::strip)
                 .filter(it -> !it.isEmpty())
                 .toList();
         if (point.beside()) {
-            return discussed.isEmpty() && agreed.isEmpty()
+            return discussed.isEmpty() && recommendations.isEmpty()
                     ? List.of()
                     : Stream.concat(
                                     Stream.of(new Part(
@@ -136,7 +130,7 @@ class ComposeDraft {
                                             discussed,
                                             null,
                                             point.number())),
-                                    agreed.stream())
+                                    recommendations.stream())
                             .toList();
         }
         List<Part> parts = new ArrayList<>(record);
@@ -147,21 +141,9 @@ class ComposeDraft {
             // After the question and before what became of it.
             parts.add(1, new Part(3, words.say("discussed"), List.of(), discussed, null, point.number()));
         }
-        parts.addAll(agreed);
+        parts.addAll(recommendations);
         return parts;
     }
 
-    /** The last part says whose words stand among those of the record. */
-    private static List<Part> signed(List<Part> parts, List<DraftPoint> points, DraftWords words) {
-        String all = writers(points).map(words::name).sorted().collect(Collectors.joining(", "));
-        if (all.isEmpty()) {
-            return parts;
-        }
-        List<Part> whole = new ArrayList<>(parts);
-        Part last = whole.remove(whole.size() - 1);
-        List<String> sentences = new ArrayList<>(last.sentences());
-        sentences.add(words.say("written-by", all));
-        whole.add(new Part(last.level(), last.heading(), last.facts(), sentences, last.table(), last.point()));
-        return whole;
-    }
+    
 }

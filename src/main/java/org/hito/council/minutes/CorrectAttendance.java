@@ -1,7 +1,6 @@
 package org.hito.council.minutes;
 
 import java.time.LocalTime;
-import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
@@ -29,15 +28,13 @@ public class CorrectAttendance implements InputCommand<MinutesContext, SentAtten
     private final AttendanceCorrections corrections;
     private final DraftMinutes drafts;
     private final DraftDesk desk;
-    private final DraftTable table;
-    private final CanonicalText canonical;
+    
 
-    CorrectAttendance(AttendanceCorrections corrections, DraftMinutes drafts, DraftDesk desk, DraftTable table, CanonicalText canonical) {
+    CorrectAttendance(AttendanceCorrections corrections, DraftMinutes drafts, DraftDesk desk) {
         this.corrections = corrections;
         this.drafts = drafts;
         this.desk = desk;
-        this.table = table;
-        this.canonical = canonical;
+        
     }
 
     @Override
@@ -64,8 +61,7 @@ public class CorrectAttendance implements InputCommand<MinutesContext, SentAtten
         corrections.apply(
                 session,
                 new AttendanceCorrections.Correction(Ids.of(seat, "problem.seat-not-found"), input.stay(), mode, arrived, left, grounds));
-        table.replaceRecord(minutes.id(), canonical.write(drafts.rewrite(session, minutes.number())));
-        desk.follow(minutes, RewordMinutes.Change.REDRAFTED, Map.of());
+        desk.redraft(minutes, drafts.rewrite(session, minutes.number()));
         return new DraftId(minutes.id());
     }
 }

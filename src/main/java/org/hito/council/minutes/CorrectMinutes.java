@@ -133,9 +133,9 @@ public class CorrectMinutes implements InputCommand<MinutesContext, SentCorrecti
         List<Part> parts = new ArrayList<>();
         parts.add(new Part(
                 2,
-                wording.say("additional"),
+                wording.say("additional.subject"),
                 List.of(
-                        new Fact(wording.say("fact.corrects"), wording.say("title", other)),
+                        new Fact(wording.say("fact.corrects"), corrected.in(language.getLanguage()).title()),
                         new Fact(wording.say("fact.about"), wording.moment(corrected.about())),
                         new Fact(wording.say("fact.written"), wording.moment(now)),
                         new Fact(wording.say("fact.digest"), corrected.digest())),

@@ -22,6 +22,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
 import org.hito.council.session.SessionAccess;
+import org.hito.council.session.SessionFormalities;
 import org.hito.council.session.SessionStatus;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -87,6 +88,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                 .readableBy(READERS)
                 .events(
                         SEATS_CHANGED, CORRECTED, RELOCATED,
+SessionFormalities.AGENDA_APPROVED, SessionFormalities.CORRECTED,
 "council.agenda-arranged",
                         "council.apologies-sent",
                         "council.apologies-taken-back",
@@ -145,6 +147,8 @@ class CouncilSessionRecords implements RecordDeclaration {
                         .since("secretary", "secondCall"),
                 kind(Set.of(CONVENED), List.of("convenedAt"), Match.COPY, "convened_at AS \"convenedAt\"")
                         .since("convenedAt"),
+kind(Set.of(CONVENED, SessionFormalities.CORRECTED), List.of("sessionType"), Match.COPY, "type AS \"sessionType\"").since("sessionType"),
+kind(Set.of(SessionFormalities.AGENDA_APPROVED, SessionFormalities.CORRECTED), List.of("agendaApproved"), Match.COPY, "agenda_approved AS \"agendaApproved\""),
                 // who was there when, once it is over
                 new Comparison(
                                 SESSION,

@@ -1,6 +1,6 @@
 package org.hito.council.minutes;
 
-import java.util.HashMap;
+import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +15,9 @@ import org.hito.council.item.Item;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.minutes.SessionSources.SetCondition;
 import org.hito.council.minutes.SessionSources.Step;
+import org.hito.council.round.Condition;
 import org.hito.council.round.PhonedVotes;
 import org.hito.council.round.PhonedVotes.PhonedVote;
-import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.council.session.AgendaPoint;
@@ -80,13 +80,13 @@ class GatherSources {
         Map<UUID, Item> items = session.agenda().stream()
                 .map(point -> rounds.item(point.item()))
                 .collect(Collectors.toMap(Item::id, Function.identity(), (one, same) -> one));
-        Map<UUID, List<SetCondition>> conditions = conditions(voted.keySet());
+        Map<UUID, List<SetCondition>> conditions = voted.values().stream().collect(Collectors.toMap(Round::id, this::conditions));
         Map<UUID, List<PhonedVote>> phoned =
                 voted.values().stream().collect(Collectors.toMap(Round::id, phonedVotes::counted));
         Map<UUID, List<Step>> told = voted.values().stream().collect(Collectors.toMap(Round::id, steps::of));
         return new SessionSources(
                 session,
-                bodies.get(session.body()).name(),
+                bodies.get(session.body()),
                 items,
                 voted,
                 initiatives(items),
@@ -94,25 +94,20 @@ class GatherSources {
                 conditions,
                 names(session, voted, conditions, phoned, told),
                 attendants.guests(session.id()),
-                attendants.apologies(session.id()).stream().map(Apology::seat).collect(Collectors.toSet()),
+                attendants.apologies(session.id()).stream().map(Apology::person).collect(Collectors.toSet()),
                 approvals(items.keySet()),
                 phoned,
                 titles,
                 own);
     }
 
-    private Map<UUID, List<SetCondition>> conditions(Set<UUID> rounds) {
-        Map<UUID, List<SetCondition>> found = new HashMap<>();
-        for (UUID round : rounds) {
-            found.put(
-                    round,
-                    jdbc.sql("SELECT text, due, owner FROM council_condition WHERE round = ? ORDER BY due, text")
-                            .param(round)
-                            .query(SetCondition.class)
-                            .list());
-        }
-        return found;
-    }
+    /** With the due dates that were voted, because the stored ones move with each extension. */
+private List<SetCondition> conditions(Round round) {
+Map<String, LocalDate> voted = round.conditions().stream().collect(Collectors.toMap(Condition::text, Condition::due));
+if (voted.isEmpty()) { return List.of(); }
+return jdbc.sql("SELECT text, due, owner FROM council_condition WHERE round = ? ORDER BY due, text").param(round.id()).query(SetCondition.class).list().stream()
+.map(it -> new SetCondition(it.text(), voted.getOrDefault(it.text(), it.due()), it.owner())).toList();
+}
 
     private Set<UUID> approvals(Set<UUID> items) {
         return Set.copyOf(jdbc.sql("SELECT item FROM council_minutes_point WHERE item = ANY (?)")
@@ -141,9 +136,11 @@ class GatherSources {
         session.seats().forEach(seat -> Stream.concat(
                         Stream.ofNullable(seat.holder()), seat.sat().stream().map(Stay::person))
                 .forEach(ids::add));
-        session.remarks().forEach(it -> ids.add(it.by()));
+        session.seats().stream().flatMap(it -> it.sat().stream()).flatMap(it -> Stream.ofNullable(it.represents())).forEach(ids::add);
+session.officers().terms().forEach(it -> ids.add(it.person()));
+session.remarks().forEach(it -> ids.add(it.by()));
         session.agenda().stream().flatMap(it -> it.hands().stream()).forEach(it -> ids.add(it.recordedBy()));
-        voted.values().stream().flatMap(it -> it.roll().stream()).forEach(it -> ids.addAll(people(it)));
+        voted.values().stream().flatMap(it -> it.roll().stream()).flatMap(it -> Stream.concat(it.people(), Stream.ofNullable(it.voter()))).forEach(ids::add);
         told.values().stream()
                 .flatMap(List::stream)
                 .filter(Step::objects)
@@ -154,17 +151,5 @@ class GatherSources {
         return people.all(ids).values().stream().collect(Collectors.toMap(PersonView::id, PersonView::displayName));
     }
 
-    private static Set<UUID> people(RollSeat seat) {
-        Set<UUID> ids = new HashSet<>();
-        Stream.of(seat.holder(), seat.substitute(), seat.voter())
-                .filter(Objects::nonNull)
-                .forEach(ids::add);
-        seat.claims().forEach(claim -> {
-            ids.add(claim.claimedBy());
-            if (claim.ruling() != null) {
-                ids.add(claim.ruling().by());
-            }
-        });
-        return ids;
-    }
+    
 }

@@ -2,6 +2,7 @@ package org.hito.council.minutes;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,9 +13,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.audit.record.KnownDifferences;
+import org.hito.council.minutes.MinutesText.Part;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.NotFound;
 import org.hito.platform.PdfPrinter;
 import org.hito.platform.PdfSheet;
 import org.jspecify.annotations.Nullable;
@@ -66,8 +69,39 @@ public class MinutesPaper {
                 minutes,
                 null,
                 language,
-                !differences.on("/minutes/" + minutes.id()).isEmpty()));
-    }
+                differs(minutes)));
+}
+
+/** The file of {@link #of}, with its name. */
+public MinutesFile file(Minutes minutes, String language) { return MinutesFile.of(minutes.in(language), of(minutes, language)); }
+
+/** The voting log. It is printed from the text of the minutes, so their digest covers it. */
+public MinutesFile annex(Minutes minutes, String language) {
+MinutesText text = minutes.in(language);
+if (text.annex().isEmpty()) { throw new NotFound("problem.minutes-without-annex"); }
+Wording words = wording(language);
+return excerpt(minutes, new MinutesText(words.say("annex.title", text.title()), text.body(), text.annex()), closing(minutes, words.locale()), List.of(), language);
+}
+
+/** @param correctedBy the numbers of the signed additional minutes */
+MinutesFile extract(Minutes minutes, List<Part> parts, String initiative, List<Integer> correctedBy, String language) {
+MinutesText text = minutes.in(language);
+Wording words = wording(language);
+MinutesClosing closing = closing(minutes, words.locale());
+List<String> notes = new ArrayList<>();
+notes.add(words.say("extract.note", initiative, words.list(closing.signatures().stream().map(it -> words.say("seat", it.name(), it.as())).toList())));
+correctedBy.forEach(it -> notes.add(words.say("extract.corrected", SessionMinutes.number(it))));
+return excerpt(minutes, new MinutesText(words.say("extract.title", text.title()), text.body(), parts), closing, notes, language);
+}
+
+/** Only the minutes themselves have signature lines. */
+private MinutesFile excerpt(Minutes minutes, MinutesText text, MinutesClosing closing, List<String> notes, String language) {
+return MinutesFile.of(text, print(minutes, text, new MinutesClosing(closing.standing(), List.of(), closing.proofs()), notes, language, differs(minutes)));
+}
+
+private Wording wording(String language) { return new Wording(texts, Locale.forLanguageTag(language), calendar, Map.of()); }
+
+private boolean differs(Minutes minutes) { return !differences.on("/minutes/" + minutes.id()).isEmpty(); }
 
     /** The same, changed or not: for a proof, whose reader holds it against the trail. */
     public byte[] asItLies(Minutes minutes, String language) {
@@ -89,17 +123,18 @@ public class MinutesPaper {
     }
 
     private byte[] print(Minutes minutes, @Nullable String checkpoint, String language, boolean warned) {
-        Locale locale = Locale.forLanguageTag(language);
-        MinutesText text = minutes.in(language);
-        MinutesClosing closing = closing(minutes, checkpoint, locale);
+        return print(minutes, minutes.in(language), closing(minutes, checkpoint, Locale.forLanguageTag(language)), List.of(), language, warned);
+}
+
+private byte[] print(Minutes minutes, MinutesText text, MinutesClosing closing, List<String> notes, String language, boolean warned) {
         Map<String, Object> values = new HashMap<>();
         values.put("language", language);
-        values.put("text", text);
+        values.put("text", text); values.put("notes", notes);
         values.put("warned", warned);
         values.put("closing", closing);
         values.put("running", text.title() + " · " + text.body());
         return printer.print(
-                new PdfSheet("council/minutes-paper", values, locale, id(minutes, language), lastChange(minutes)));
+                new PdfSheet("council/minutes-paper", values, Locale.forLanguageTag(language), id(minutes, language + text.title() + notes), lastChange(minutes), true));
     }
 
     /** What stands below the text: approval, signatures and what proves them. */
@@ -132,8 +167,8 @@ public class MinutesPaper {
                 : minutes.signatures().get(minutes.signatures().size() - 1).at();
     }
 
-    private static UUID id(Minutes minutes, String language) {
-        String state = minutes.id() + " " + language + " " + minutes.status() + " "
+    private static UUID id(Minutes minutes, String variant) {
+        String state = minutes.id() + " " + variant + " " + minutes.status() + " "
                 + minutes.signatures().size() + " " + minutes.digest();
         return UUID.nameUUIDFromBytes(state.getBytes(StandardCharsets.UTF_8));
     }

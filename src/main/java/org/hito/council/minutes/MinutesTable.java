@@ -233,4 +233,16 @@ class MinutesTable {
                         at.toInstant(),
                         row.getObject("carried_by", UUID.class));
     }
+
+/** The path of the extract of the signed minutes that record a round, if the person is on its initiative's team. */
+Optional<String> extractPath(UUID round, UUID person) {
+return jdbc.sql("""
+                        SELECT '/minutes/' || m.id || '/extracts/' || i.initiative
+                        FROM council_round r JOIN council_item i ON i.id = r.item
+                        JOIN hito_past.team_today t ON t.initiative = i.initiative AND t.person = :person
+                        JOIN council_minutes m ON m.status = 'SIGNED' AND (m.round = :round
+                          OR m.session = (SELECT p.session FROM council_session_point p WHERE p.round = :round LIMIT 1))
+                        WHERE r.id = :round LIMIT 1
+                        """).param("round", round).param("person", person).query(String.class).optional();
+}
 }

@@ -1,6 +1,7 @@
 package org.hito.council.minutes;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param title with the number
  * @param body name of the body
- * @param annex stands behind the signatures: how each vote went, for whoever wants to follow it
+ * @param annex the detailed voting log, which is printed as a separate file
  */
 public record MinutesText(
         String title, String body, List<Part> parts, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Part> annex) {
@@ -30,6 +31,7 @@ public record MinutesText(
      *
      * @param level 2, or 3 below a part of level 2
      * @param point number on the agenda of what it tells of, or null
+     * @param section marks a part that drafts and extracts treat specially; otherwise null
      */
     public record Part(
             int level,
@@ -37,19 +39,25 @@ public record MinutesText(
             List<Fact> facts,
             List<String> sentences,
             @Nullable Table table,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer point) {
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer point, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Section section) {
+
+public Part(int level, String heading, List<Fact> facts, List<String> sentences, @Nullable Table table, @Nullable Integer point) {
+this(level, heading, facts, sentences, table, point, null);
+}
 
         public Part(int level, String heading, List<Fact> facts, List<String> sentences, @Nullable Table table) {
             this(level, heading, facts, sentences, table, null);
         }
 
-        Part of(int number) {
+        Part as(Section marked) { return new Part(level, heading, facts, sentences, table, point, marked); }
+
+Part of(int number) {
             return new Part(level, heading, facts, sentences, table, number);
         }
 
         /** The same under another heading. */
         public Part called(String other) {
-            return new Part(level, other, facts, sentences, table, point);
+            return new Part(level, other, facts, sentences, table, point, section);
         }
 
         public Part {
@@ -58,7 +66,10 @@ public record MinutesText(
         }
     }
 
-    public record Fact(String label, String value) {}
+    @Schema(name = "MinutesSection")
+public enum Section { QUORUM, FOLLOW_UP }
+
+public record Fact(String label, String value) {}
 
     /** @param rows the first cell of each names it */
     public record Table(List<String> columns, List<List<String>> rows) {

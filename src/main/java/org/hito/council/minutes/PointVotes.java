@@ -1,12 +1,9 @@
 package org.hito.council.minutes;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.council.minutes.MinutesText.Fact;
@@ -20,7 +17,6 @@ import org.hito.council.rule.ChoiceCount;
 import org.hito.council.rule.Tally;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.AgendaPoint;
-import org.hito.council.session.AttendanceMode;
 import org.hito.council.session.SessionSeat;
 import org.hito.council.session.ShownHand;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +72,7 @@ final class PointVotes {
                 words.table(
                         voted.roll().stream()
                                 .map(seat -> List.of(
-                                        seat.institution(), voter(seat), vote(voted, seat, choice), reasons(seat)))
+                                        seat.institution(), new Voters(sources, voted, words).name(seat), vote(voted, seat, choice), reasons(seat)))
                                 .toList(),
                         "seat",
                         "voter",
@@ -100,65 +96,6 @@ final class PointVotes {
                         SessionMinutes.number(count.result().votes().get(it - 1))));
     }
 
-    /** "Votación secreta. A favor: 2. En contra: 1." */
-    private String inSecret(Round voted) {
-        if (unread(voted)) {
-            return words.say("secret") + " " + words.say("secret.destroyed");
-        }
-        return Stream.concat(
-                        Stream.of(words.say("secret")),
-                        counted(voted).facts().stream()
-                                .filter(it -> !it.value().equals(SessionMinutes.number(0)))
-                                .map(it -> words.say("secret.count", it.label(), it.value())))
-                .collect(Collectors.joining(" "));
-    }
-
-    /** "A favor (2): Ana, Luis. En contra (1): Eva." */
-    String inWords(Round voted) {
-        if (voted.secret()) {
-            return inSecret(voted);
-        }
-        Choice choice = voted.item().choice();
-        Map<String, List<String>> voters = new LinkedHashMap<>();
-        Stream<String> said = choice == null
-                ? Stream.of(Vote.values()).map(it -> words.say("vote." + it))
-                : choice.options().stream().map(Choice.Option::name);
-        said.forEach(it -> voters.put(it, new ArrayList<>()));
-        for (RollSeat seat : voted.roll()) {
-            for (String group : groups(seat, choice)) {
-                voters.computeIfAbsent(group, it -> new ArrayList<>())
-                        .add(seat.holder() == null ? seat.institution() : said(voted, seat));
-            }
-        }
-        return voters.entrySet().stream()
-                .filter(it -> !it.getValue().isEmpty())
-                .map(it -> words.say(
-                        "votes.group",
-                        it.getKey(),
-                        SessionMinutes.number(it.getValue().size()),
-                        String.join(", ", it.getValue())))
-                .collect(Collectors.joining(" "));
-    }
-
-    /** One, except for a ballot that marks several options. */
-    private List<String> groups(RollSeat seat, @Nullable Choice choice) {
-        Ballot ballot = seat.counted();
-        return ballot != null && choice != null && !ballot.chosen().isEmpty()
-                ? choice.names(ballot.chosen())
-                : List.of(ballot == null ? words.say("vote." + silence(seat)) : label(ballot.vote(), choice));
-    }
-
-    /** The name, and that somebody else wrote the vote down. */
-    private String said(Round voted, RollSeat seat) {
-        return sources.phoned(voted, seat).isPresent() ? words.say("phoned", voter(seat)) : voter(seat);
-    }
-
-    private String voter(RollSeat seat) {
-        return seat.votedBySubstitute()
-                ? words.say("for", words.name(seat.voter()), words.name(seat.holder()))
-                : words.name(seat.holder());
-    }
-
     private String vote(Round voted, RollSeat seat, @Nullable Choice choice) {
         Ballot ballot = seat.counted();
         if (ballot != null) {
@@ -171,24 +108,7 @@ final class PointVotes {
                             ? words.say("by-silence", said)
                             : hand(seat).isPresent() ? words.say("by-hand", said) : said);
         }
-        return words.say("vote." + (seat.voted() ? "SECRET" : silence(seat)));
-    }
-
-    private String silence(RollSeat seat) {
-        if (seat.recused()) {
-            return "RECUSED";
-        }
-        if (seat.holder() == null) {
-            return "VACANT";
-        }
-        return !sources.written() && absent(seat) ? "ABSENT" : "NOT_CAST";
-    }
-
-    private boolean absent(RollSeat seat) {
-        return sources.session().seats().stream()
-                .filter(it -> it.seat().equals(seat.seat()))
-                .map(SessionSeat::mode)
-                .allMatch(AttendanceMode.ABSENT::equals);
+        return words.say("vote." + (seat.voted() ? "SECRET" : new Voters(sources, voted, words).missing(seat)));
     }
 
     private String reasons(RollSeat seat) {

@@ -7,6 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.council.body.Body;
+import org.hito.council.item.FrozenText;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.PhonedVotes.PhonedVote;
@@ -22,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * All that the minutes of a session are written from.
  *
- * @param bodyName as the body is called now
+ * @param body with its current name and rule
  * @param items by id, those of the agenda
  * @param rounds by id, those voted at the session
  * @param initiatives names by id
@@ -30,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param conditions that the rounds set, by round
  * @param names of people by id
  * @param guests who came for one point
- * @param excused seats whose holders sent apologies
+ * @param excused people who sent apologies
  * @param approvals items that ask to approve minutes
  * @param phoned ballots that a member gave by phone, by round
  * @param titles says what the application composed in the language of the text
@@ -38,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 record SessionSources(
         Session session,
-        String bodyName,
+        Body body,
         Map<UUID, Item> items,
         Map<UUID, Round> rounds,
         Map<UUID, String> initiatives,
@@ -57,22 +60,19 @@ record SessionSources(
         return session.seats().isEmpty();
     }
 
-    /** What sort of point it is: not all that stands on an agenda without an initiative is a strategic matter. */
-    String kind(AgendaPoint point, Wording words) {
-        if (point.slot().last()) {
-            return words.say("kind.any-other");
-        }
-        if (point.heard()) {
-            return words.say("kind.heard");
-        }
-        if (approvals.contains(point.item())) {
-            return words.say("kind.approval");
-        }
-        Item item = items.get(point.item());
-        return item == null || item.choice() == null ? words.constant(point.kind()) : words.say("kind.choice");
-    }
+    Optional<Round> round(AgendaPoint point) { return Optional.ofNullable(point.round()).map(rounds::get); }
 
-    /** The vote of that seat, if its member gave it by phone and somebody else wrote it down. */
+/** In the order of the agenda. */
+Stream<Round> votes() { return session.agenda().stream().flatMap(it -> round(it).stream()); }
+
+String title(AgendaPoint point, Wording words) { return Wording.line(titles.say(point.title(), words.locale())); }
+
+/** The text that was put to the body, line by line. */
+List<String> question(Item item, Wording words) {
+return FrozenText.lines(titles.say(item.text(), words.locale())).stream().map(String::strip).toList();
+}
+
+/** The vote of that seat, if its member gave it by phone and somebody else wrote it down. */
     Optional<PhonedVote> phoned(Round round, RollSeat seat) {
         return phoned.getOrDefault(round.id(), List.of()).stream()
                 .filter(it -> it.seat().equals(seat.seat()))

@@ -3,9 +3,7 @@ package org.hito.council.minutes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.hito.council.minutes.MinutesText.Fact;
 import org.hito.council.minutes.MinutesText.Part;
-import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.Session;
 
 /** Writes the minutes of a vote in writing in one language. */
@@ -22,31 +20,23 @@ final class VoteMinutes {
     }
 
     MinutesText write(int number) {
-        AgendaPoint point = asked.point(1);
-        PointMinutes vote = new PointMinutes(sources, point, words);
+        
         List<Part> parts = new ArrayList<>();
         parts.add(new Part(
                 2,
                 words.say("written"),
                 List.of(
-                        fact("opened", words.moment(asked.planned())),
-                        fact("closed", words.moment(Objects.requireNonNull(asked.ended()))),
-                        fact("chair", words.name(asked.convenedBy())),
-                        fact("secretary", words.name(asked.secretary()))),
+                        words.fact("opened", words.moment(asked.planned())),
+                        words.fact("closed", words.moment(Objects.requireNonNull(asked.ended()))),
+                        words.fact("chair", words.name(asked.convenedBy())),
+                        words.fact("secretary", words.name(asked.secretary()))),
                 List.of(),
                 null));
-        vote.write().stream().map(it -> it.of(point.number())).forEach(parts::add);
-        parts.add(new Part(
-                2,
-                words.say("end"),
-                List.of(),
-                List.of(words.say("written.end", SessionMinutes.number(number))),
-                null));
-        return new MinutesText(
-                words.say("title", SessionMinutes.number(number)), sources.bodyName(), parts, vote.annex());
-    }
-
-    private Fact fact(String label, String value) {
-        return new Fact(words.say("fact." + label), value);
-    }
+        parts.addAll(new PointMinutes(sources, asked.point(1), words).write());
+        parts.add(FollowUpSection.ofConditions(sources, words));
+parts.add(words.section("end", List.of(words.say("written.end", SessionMinutes.number(number)))));
+VotingLog log = new VotingLog(sources, words);
+parts.add(log.listing());
+return new MinutesText(words.say("title", SessionMinutes.number(number)), sources.body().name(), parts, log.write());
+}
 }

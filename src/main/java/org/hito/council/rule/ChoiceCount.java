@@ -24,12 +24,7 @@ public record ChoiceCount(Choice choice, List<Integer> withdrawn, Result result,
     /** @param counted the ballots counted by the rule of the body, with a marked one in favour and a blank one as an abstention */
     public static ChoiceCount of(
             Choice choice, List<Integer> withdrawn, CouncilRule rule, Tally counted, Collection<Marks> ballots) {
-        int base =
-                switch (rule.thresholdOf()) {
-                    case SEATS -> counted.seats();
-                    case PRESENT -> counted.present();
-                    case CAST -> counted.valid();
-                };
+        int base = rule.majorityBase(counted);
         Result result = POLICY.count(choice, withdrawn, rule.threshold(), base, ballots);
         return new ChoiceCount(choice, withdrawn, result, told(choice, result, counted));
     }

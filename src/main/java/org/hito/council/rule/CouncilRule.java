@@ -231,7 +231,12 @@ public record CouncilRule(
                 wait);
     }
 
-    /** What a call needs among so many filled, not recused seats. */
+    /** The number of which the majority is a share. */
+public int majorityBase(Tally tally) {
+return switch (thresholdOf) { case SEATS -> tally.seats(); case PRESENT -> tally.present(); case CAST -> tally.valid(); };
+}
+
+/** What a call needs among so many filled, not recused seats. */
     public int quorumOf(int seats, Call call) {
         return writtenByAll && !call.inSession()
                 ? Math.max(1, seats)

@@ -88,9 +88,9 @@ public class ConveneSession {
             List<UUID> items,
             List<Other> others,
             @Nullable String urgency,
-            boolean anyOther) {
+            boolean anyOther, SessionType type) {
 
-        /** With the notice of the rule. */
+        /** An ordinary session with the notice that the rule requires. */
         public Plan(
                 UUID body,
                 UUID secretary,
@@ -101,7 +101,7 @@ public class ConveneSession {
                 String notice,
                 List<UUID> items,
                 List<Other> others) {
-            this(body, secretary, planned, minutes, mode, place, notice, items, others, null, false);
+            this(body, secretary, planned, minutes, mode, place, notice, items, others, null, false, SessionType.ORDINARY);
         }
 
         /**
@@ -221,7 +221,6 @@ public class ConveneSession {
                 null,
                 List.of(),
                 points.from(1, agenda),
-                List.of(),
-                0);
+                List.of(), 0, Officers.NONE, new Formalities(plan.type(), false));
     }
 }

@@ -42,7 +42,7 @@ public record Session(
         List<AgendaPoint> agenda,
         List<SessionRemark> remarks,
         int revision,
-        Officers officers) {
+        Officers officers, Formalities formalities) {
 
     /** Earlier than this before its scheduled time, a session begins only with everybody present. */
     private static final Duration EARLY_START = Duration.ofMinutes(30);
@@ -60,7 +60,7 @@ public record Session(
         remarks = List.copyOf(remarks);
     }
 
-    /** A session without recorded officers. */
+    /** A session without recorded officers or formalities. */
     public Session(
         UUID id,
         UUID body,
@@ -82,7 +82,7 @@ public record Session(
         List<AgendaPoint> agenda,
         List<SessionRemark> remarks,
         int revision) {
-        this(id, body, secretary, mode, place, notice, secondCall, convenedBy, convenedAt, planned, minutes, status, started, ended, endedBy, grounds, seats, agenda, remarks, revision, Officers.NONE);
+        this(id, body, secretary, mode, place, notice, secondCall, convenedBy, convenedAt, planned, minutes, status, started, ended, endedBy, grounds, seats, agenda, remarks, revision, Officers.NONE, Formalities.NONE);
     }
 
     /** As its record tells it: points are numbered in the order of the agenda. */
@@ -107,8 +107,7 @@ public record Session(
                 seats,
                 agenda.stream().map(AgendaPoint::told).toList(),
                 remarks,
-                revision,
-                officers);
+                revision, officers, formalities);
     }
 
     public Instant until() {

@@ -122,7 +122,7 @@ class SessionTable {
                 parts.agenda().getOrDefault(id, List.of()),
                 parts.remarks().getOrDefault(id, List.of()),
                 row.getInt("revision"),
-                OFFICERS.mapRow(row, 0));
+                OFFICERS.mapRow(row, 0), new Formalities(row.getString("type") == null ? null : StoredWord.of(SessionType.class, row.getString("type")), row.getBoolean("agenda_approved")));
     }
 
     private Map<UUID, List<SessionSeat>> seats(UUID[] sessions) {

@@ -29,6 +29,7 @@ class SessionTrail {
                 .with("notice", session.notice())
                 .with("secretary", session.secretary().toString())
                 .with("secondCall", session.secondCall())
+.with("sessionType", session.formalities().typeName())
                 .with("convenedAt", session.convenedAt().toString())
                 .with(
                         "agenda",
@@ -176,7 +177,11 @@ class SessionTrail {
                 .with("grounds", objection));
     }
 
-    void remarked(Session session, SessionRemark remark) {
+    void formalities(Session session, Formalities formalities, String event) {
+trail.record(of(session, event).with("sessionType", formalities.typeName()).with("agendaApproved", formalities.agendaApproved()));
+}
+
+void remarked(Session session, SessionRemark remark) {
         trail.record(of(session, "council.session-remarked").with("text", remark.text()));
     }
 

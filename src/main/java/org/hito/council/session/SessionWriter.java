@@ -25,7 +25,7 @@ class SessionWriter {
         jdbc.update(
                 """
                 INSERT INTO council_session (id, body, secretary, mode, place, notice, second_call, convened_by, convened_at,
-                  planned, minutes, status) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                  planned, minutes, status, type) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                 """,
                 session.id(),
                 session.body(),
@@ -38,7 +38,7 @@ class SessionWriter {
                 Timestamp.from(session.convenedAt()),
                 Timestamp.from(session.planned()),
                 session.minutes(),
-                session.status().name());
+                session.status().name(), session.formalities().typeName());
         add(session.id(), session.agenda());
     }
 
@@ -192,7 +192,11 @@ class SessionWriter {
                 seat);
     }
 
-    void remark(UUID session, SessionRemark remark) {
+    void formalities(UUID session, Formalities formalities) {
+jdbc.update("UPDATE council_session SET type = ?, agenda_approved = ? WHERE id = ?", formalities.typeName(), formalities.agendaApproved(), session);
+}
+
+void remark(UUID session, SessionRemark remark) {
         jdbc.update(
                 "INSERT INTO council_session_remark (id, session, person, at, text) VALUES (?, ?, ?, ?, ?)",
                 UUID.randomUUID(),

@@ -20,11 +20,11 @@ public record Stay(AttendanceMode mode, UUID person, Instant from, @Nullable Ins
         return until == null ? new Stay(mode, person, from, at, represents) : this;
     }
 
-    boolean covers(Instant at) {
+    public boolean covers(Instant at) {
         return overlaps(at, at);
     }
 
-    boolean overlaps(Instant start, Instant end) {
+    public boolean overlaps(Instant start, Instant end) {
         return !from.isAfter(end) && (until == null || !until.isBefore(start));
     }
 }

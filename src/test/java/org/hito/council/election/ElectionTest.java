@@ -104,7 +104,7 @@ class ElectionTest {
                 .containsExactly(1, 3);
         assertThat(bodies.chairedBy(council.chair())).contains(council.body());
         client.ok(secretary, post(session + "/close"), "{}");
-        assertThat(minutes(session, secretary)).contains("(Elección): ", " preside el consejo desde el ");
+        assertThat(minutes(session, secretary)).contains("Se eligió a ", " para ejercer la presidencia a partir del ");
         clock.advance(Duration.ofDays(61));
         assertThat(bodies.chairedBy(council.chair())).isEmpty();
         assertThat(bodies.chairedBy(elected)).containsExactly(council.body());
@@ -141,7 +141,7 @@ class ElectionTest {
 
         assertThat(minutes(session, secretary))
                 .containsOnlyOnce("• Dos años")
-                .contains("El conteo se muestra al cierre", " preside el consejo desde el ")
+                .contains("El conteo se muestra al cierre", " para ejercer la presidencia a partir del ")
                 .contains("En blanco")
                 .doesNotContain("Hasta ahora", "no se elegiría", "Abstención");
     }

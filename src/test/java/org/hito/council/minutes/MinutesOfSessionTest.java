@@ -155,36 +155,35 @@ class MinutesOfSessionTest {
 
         Minutes minutes = as(council.chair(), id);
         byte[] pdf = paper.of(minutes, "es");
-        String read = Paper.text(pdf);
+        String read = Paper.text(pdf) + Paper.text(paper.annex(minutes, "es").content());
         assertThat(minutes.spanish().words()).isNotEmpty().allSatisfy(word -> assertThat(Paper.tight(read))
                 .contains(Paper.tight(word)));
         assertThat(minutes.status()).isEqualTo(MinutesStatus.SIGNED);
         assertThat(read)
-                .contains("Fecha 12 de marzo de 2027, de 15:04 a 16:07")
+                .contains("Fecha y hora 12 de marzo de 2027, de 15:04 a 16:07")
                 .contains(
-                        "Convocatoria Primera convocatoria: member0, el 1 de marzo de 2027, 09:00, para el 12 de marzo de 2027, 15:00")
+                        "Efectuada por member0 el 1 de marzo de 2027, para el 12 de marzo de 2027 a las 15:00")
                 .contains("Medio de convocatoria Por correo a cada miembro")
-                .contains("Asistieron 6 de 7 miembros.")
-                .contains("Entidad 4 (Miembro) Suplente Gómez, en representación de member3 Por suplente 15:04 16:02")
-                .contains("Entidad 5 (Miembro) member4 Presencial 15:42, después del inicio")
-                .contains("Entidad 6 (Miembro) member5 Virtual 15:04 16:02")
-                .contains("Entidad 7 (Miembro) member6 No asistió")
-                .contains("1. Movilizar la moda (Hito): Aprobado con condiciones.")
-                .contains("2. Mapa del cluster (Hito): Devuelto.")
-                .contains("3. Plan de acción (Hito): Sin quórum.")
-                .contains("Entidad 3, member2: Impedimento declarado. Razones: Somos proveedores")
+                .contains("estaban presentes cinco miembros, de un total de siete")
+.contains("Suplente Gómez Entidad 4 Suplente de member3, hasta las 16:02")
+.contains("member4 Entidad 5 Presencial, desde las 15:42")
+.contains("member5 Entidad 6 Virtual, hasta las 16:02")
+.contains("Ausentes member6 (Entidad 7)")
+.contains("1. Movilizar la moda 2. Mapa del cluster 3. Plan de acción")
+.contains("Devuelto para ajustes con cuatro votos por la devolución.")
+.contains("member2, de Entidad 3, declaró un impedimento y no participó en la decisión. Razones: Somos proveedores")
                 .contains("A favor 1 A favor con condiciones 3 Por devolver 0 En contra 0 Abstención 0 Sin emitir 2")
-                .contains("Entidad 4 Suplente Gómez, en representación de member3 A favor con condiciones")
+                .contains("Entidad 4 Suplente Gómez (suplente de member3) A favor con condiciones")
                 .contains("Entidad 3 member2 Con impedimento, no vota")
-                .contains("Podían votar 6 miembros; votaron 4, 1 a favor y 3 a favor con condiciones.")
-                .contains("A favor con condiciones (3): ")
-                .contains("Firmar el convenio Director Núñez 3 de mayo de 2027")
-                .contains("Sumar dos universidades Director Núñez 1 de junio de 2027")
+                .contains("De seis miembros habilitados, cinco estaban presentes y cuatro votaron.")
+                .contains("Aprobado con un voto a favor y tres condicionados")
+                .contains("Firmar el convenio Condición 1 Director Núñez 3 de mayo de 2027")
+                .contains("Sumar dos universidades Condición 1 Director Núñez 1 de junio de 2027")
                 .contains("Por devolver 4")
-                .contains("No hubo quórum: 3 miembros presentes; se requerían 4.")
-                .contains("member1, 15:42: Pido que conste mi apoyo.")
-                .contains("member0 Presidencia «Así fue.» Firmó el 12 de marzo de 2027, 16:07")
-                .contains("Señora Peña Secretaría «Doy fe.» Firmó el 12 de marzo de 2027, 16:07")
+                .contains("No hubo quórum", "tres estaban presentes y ninguno votó. El quórum era de cuatro.")
+                .contains("member1 dejó la siguiente constancia: Pido que conste mi apoyo.")
+                .contains("member0 Presidencia «Así fue.» Firmó el 12 de marzo de 2027 a las 16:07")
+                .contains("Señora Peña Secretaría «Doy fe.» Firmó el 12 de marzo de 2027 a las 16:07")
                 .contains("El acta está firmada y no admite cambios.");
     }
 

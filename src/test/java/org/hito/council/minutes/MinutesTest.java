@@ -28,6 +28,7 @@ import org.hito.platform.StateMoved;
 import org.hito.platform.TooMany;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
+import org.hito.testing.PdfUa;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -71,7 +72,7 @@ class MinutesTest {
         Minutes minutes = told(council);
 
         byte[] pdf = paper.of(minutes, "es");
-        String read = Paper.text(pdf);
+        String read = Paper.text(pdf) + Paper.text(paper.annex(minutes, "es").content());
 
         assertThat(minutes.spanish().words()).isNotEmpty().allSatisfy(word -> assertThat(Paper.tight(read))
                 .contains(Paper.tight(word)));
@@ -80,18 +81,16 @@ class MinutesTest {
                 .contains("12 de marzo de 2027")
                 .contains("12 de marzo de 2027, de 15:04 a 16:36")
                 .contains("Salón Botero, calle 53 núm. 45-77")
-                .contains("Señora Peña, el 4 de marzo de 2027, 15:00, para el 12 de marzo de 2027, 15:00")
-                .contains("Asistieron 6 de 7 miembros.")
-                .contains("Suplente Gómez, en representación de member3")
-                .contains("15:42, después del inicio")
-                .contains("Entidad 7 (Miembro) member6 No asistió")
-                .contains("1. Movilizar la moda (Hito): Aprobado con condiciones.")
-                .contains("2. Mapa del cluster (Hito): Devuelto.")
-                .contains("3. Plan de acción (Hito): Sin quórum.")
-                .contains("Entidad 3, member2: Impedimento declarado. Razones: Somos proveedores")
-                .contains("Firmar el convenio Director Núñez 1 de mayo de 2031")
-                .contains("No hubo quórum: 3 miembros presentes; se requerían 4.")
-                .contains("member1, 15:50: Pido que conste mi apoyo.")
+                .contains("Señora Peña el 4 de marzo de 2027, para el 12 de marzo de 2027 a las 15:00")
+.contains("estaban presentes cinco miembros, de un total de siete")
+.contains("Suplente Gómez Entidad 4 Suplente de member3")
+.contains("Presencial, desde las 15:42")
+.contains("Ausentes member6 (Entidad 7)")
+.containsSubsequence("Punto 1. Movilizar la moda", "sujeto a las condiciones", "Punto 2. Mapa del cluster", "Devuelto para ajustes", "Punto 3. Plan de acción", "No hubo quórum")
+.contains("member2, de Entidad 3, declaró un impedimento", "Razones: Somos proveedores")
+.contains("Firmar el convenio Condición 1 Director Núñez 1 de mayo de 2031")
+.contains("Estaban presentes tres miembros y el quórum era de cuatro.")
+.contains("member1 dejó la siguiente constancia: Pido que conste mi apoyo.")
                 .contains("Huella del texto (SHA-256) " + minutes.digest())
                 .contains("Borrador: pendiente de aprobación por quien presidió.");
         assertThat(part(minutes, "Votos").facts())
@@ -113,11 +112,11 @@ class MinutesTest {
     }
 
     @Test
-    void an_ordinary_session_is_two_pages_and_an_annex() throws IOException {
+    void an_ordinary_session_takes_two_or_three_archival_pages() throws IOException {
         byte[] pdf = paper.of(told(scene.council()), "es");
 
-        assertThat(Paper.page(pdf, "Firma pendiente")).isEqualTo(2);
-        assertThat(Paper.page(pdf, "Anexo. Votación del punto 1")).isEqualTo(3);
+        assertThat(Paper.pages(pdf)).isBetween(2, 3);
+PdfUa.mustBeArchival(pdf);
     }
 
     @Test
@@ -132,7 +131,7 @@ class MinutesTest {
     void the_english_copy_has_the_parts_of_the_record() throws IOException {
         Minutes minutes = told(scene.council());
 
-        String read = Paper.text(paper.of(minutes, "en"));
+        String read = Paper.text(paper.of(minutes, "en")) + Paper.text(paper.annex(minutes, "en").content());
 
         assertThat(minutes.english().words()).isNotEmpty().allSatisfy(word -> assertThat(Paper.tight(read))
                 .contains(Paper.tight(word)));
@@ -189,6 +188,22 @@ class MinutesTest {
     }
 
     @Test
+void a_draft_in_the_earlier_layout_keeps_its_digest_and_can_be_edited(@Autowired CanonicalText canonical, @Autowired ComposeDraft compose) {
+String text = """
+                {"body":"Consejo","parts":[\
+                {"facts":[],"heading":"%s 1. Plan","level":2,"point":1,"sentences":["Hito"],"table":null},\
+                {"facts":[],"heading":"Resolución","level":3,"point":1,"sentences":["Aprobado."],"table":null},\
+                {"facts":[],"heading":"Cierre","level":2,"sentences":["Fin."],"table":null}],"title":"Acta núm. 1"}""";
+String stored = "{\"en\":" + text.formatted("Item") + ",\"es\":" + text.formatted("Punto") + "}";
+CanonicalText.Both earlier = canonical.read(stored);
+UUID id = UUID.randomUUID();
+DraftPoint point = new DraftPoint(id, id, 1, 1, new DraftPoint.Wording(id, 1, "Plan", "Hubo debate.", "", id, MinutesScene.BEGIN));
+
+assertThat(canonical.write(earlier)).isEqualTo(stored);
+assertThat(compose.compose(earlier, List.of(point), List.of()).es().parts()).extracting(MinutesText.Part::heading).containsExactly("Punto 1. Plan", "Desarrollo", "Resolución", "Cierre");
+}
+
+@Test
     void approved_minutes_never_change_their_words() {
         Council council = scene.council();
         UUID id = scene.held(council);

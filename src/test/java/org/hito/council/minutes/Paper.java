@@ -19,20 +19,9 @@ public final class Paper {
         }
     }
 
-    /** The first page that has these words, from 1. */
-    static int page(byte[] pdf, String words) throws IOException {
-        try (PDDocument document = Loader.loadPDF(pdf)) {
-            PDFTextStripper stripper = new PDFTextStripper();
-            for (int page = 1; page <= document.getNumberOfPages(); page++) {
-                stripper.setStartPage(page);
-                stripper.setEndPage(page);
-                if (flat(stripper.getText(document)).contains(words)) {
-                    return page;
-                }
-            }
-            throw new AssertionError("Nowhere: " + words);
-        }
-    }
+    public static int pages(byte[] pdf) throws IOException {
+try (PDDocument document = Loader.loadPDF(pdf)) { return document.getNumberOfPages(); }
+}
 
     public static String flat(String text) {
         return text.replaceAll("\\s+", " ").strip();

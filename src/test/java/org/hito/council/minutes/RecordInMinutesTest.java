@@ -126,21 +126,19 @@ class RecordInMinutesTest {
         client.ok(secretary, post(session + "/close"), "{}");
 
         assertThat(written())
-                .contains("Asistieron 5 de 5 miembros.")
-                .contains("Entidad 3 (Miembro) substitute, en representación de member2 Por suplente " + began + " "
-                        + holderCame)
-                .contains("Entidad 3 (Miembro) member2 Presencial " + holderCame + " " + emptied)
-                .contains("Entidad 2 (Miembro) member1 Presencial " + began + " " + left)
-                .contains("Entidad 2 (Miembro) member1 Presencial " + back + " Entidad 3")
+                .contains("estaban presentes cinco miembros, de un total de cinco")
+.contains("substitute Entidad 3 Suplente de member2, hasta las " + holderCame)
+.contains("member2 Entidad 3 Presencial, de " + holderCame + " a " + emptied)
+.contains("member1 Entidad 2 Presencial, hasta las " + left + ". Presencial, desde las " + back)
                 .contains("A las " + began + " member1 (Entidad 2) se opuso a aprobarlo sin votación.")
                 .contains("Entidad 1 member0 A favor, a mano alzada")
                 .contains("Entidad 2 member1 A favor Entidad 3")
-                .contains("Entidad 3 substitute, en representación de member2 A favor, a mano alzada")
+                .contains("Entidad 3 substitute (suplente de member2) A favor, a mano alzada")
                 .contains("Entidad 4 member3 En contra No hay dinero")
                 .contains("Después votó en su dispositivo, y ese es el voto que cuenta.")
-                .contains("No hubo quórum: 2 miembros presentes; se requerían 3.")
-                .contains("Podían votar 5 miembros; no votó ninguno, 0 a favor.")
-                .doesNotContain("A favor (2)");
+                .contains("No hubo quórum para decidir")
+.contains("De cinco miembros habilitados, dos estaban presentes y ninguno votó. El quórum era de tres.")
+.doesNotContain("dos votos a favor");
     }
 
     @Test
@@ -166,7 +164,7 @@ class RecordInMinutesTest {
         client.ok(secretary, post(session + "/close"), "{}");
 
         assertThat(written())
-                .contains("Entidad 3 substitute, en representación de member2 Votó en secreto")
+                .contains("Entidad 3 substitute (suplente de member2) Votó en secreto")
                 .contains("Razón de un voto: Ayer no lo leí Razón de un voto: Zona sin agua")
                 .doesNotContain("En contra: Zona", "Abstención: Ayer");
     }
@@ -217,6 +215,7 @@ class RecordInMinutesTest {
     private String written() throws IOException {
         String found = client.ok(secretary, get("/api/minutes?session=" + client.id(session)), null);
         UUID id = UUID.fromString(JsonPath.read(found, "$.items[0].id"));
-        return Paper.text(paper.of(scene.as(council.chair(), () -> list.visible(id)), "es"));
+        Minutes minutes = scene.as(council.chair(), () -> list.visible(id));
+return Paper.text(paper.of(minutes, "es")) + Paper.text(paper.annex(minutes, "es").content());
     }
 }

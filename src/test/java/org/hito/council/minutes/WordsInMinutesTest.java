@@ -111,7 +111,7 @@ class WordsInMinutesTest {
                 .contains("Punto 1. Movilizar la moda de Antioquia")
                 .contains("Desarrollo Ana expuso el plan. Se pidió un mapa.")
                 .contains("Además se trató Se agradeció a {la sede}.")
-                .contains("1. Movilizar la moda (Hito): Aprobado.");
+                .contains("1. Movilizar la moda 2.");
         assertThat(spanish.indexOf("Punto 2.")).isLessThan(spanish.indexOf("Punto 1."));
         assertThat(Paper.text(paper.of(worded, "en")))
                 .contains("Discussion Ana expuso el plan.")
@@ -198,9 +198,9 @@ class WordsInMinutesTest {
         api(200, council.secretary(), post(path() + "/points/1"), agreed(ofMember, ofOther));
 
         assertThat(Paper.text(paper.of(minutes(), "es")))
-                .contains("Compromisos")
-                .contains("Llamar al alcalde member3")
-                .contains("Traer el mapa Pedro de la Alcaldía");
+                .contains("Condiciones y compromisos")
+                .contains("Llamar al alcalde Compromiso 1 member3")
+                .contains("Traer el mapa Compromiso 1 Pedro de la Alcaldía");
         String task = task(member);
         assertThat(page(200, member, get("/tasks/" + task))).contains("Llamar al alcalde");
         assertThat(page(200, council.secretary(), get("/tasks/" + task(council.secretary()))))
@@ -241,7 +241,7 @@ class WordsInMinutesTest {
         UUID minutes = UUID.fromString(JsonPath.read(told, "$.id"));
         assertThat(page(200, council.members().get(1), get("/rounds/" + vote))).contains("/minutes/" + minutes);
         assertThat(Paper.text(paper.of(community.as(council.secretary(), () -> list.visible(minutes)), "es")))
-                .contains("Acta núm. 2", "Votación por escrito", "Punto 1. Movilizar la moda", "A favor (4): ")
+                .contains("Acta núm. 2", "Votación por escrito", "Punto 1. Movilizar la moda", "Aprobado con cuatro votos a favor.")
                 .doesNotContain("Ausente", "Asistencia");
         api(200, council.secretary(), post("/api/minutes/" + minutes + "/points/1"), sent("Moda", "Por correo."));
         api(200, council.chair(), post("/api/minutes/" + minutes + "/approve"), null);

@@ -149,7 +149,7 @@ class SecretBallotTest {
         client.ok(secretary, post(session + "/close"), "{}");
         String minutes = client.ok(secretary, get("/api/minutes?session=" + client.id(session)), null);
         assertThat(client.ok(secretary, get("/api/minutes/" + JsonPath.read(minutes, "$.items[0].id")), null))
-                .contains("Votación secreta. A favor: 1. Por devolver: 2. En contra: 1.", words.get(0));
+                .contains("dos votos por la devolución, uno a favor y uno en contra.", "La votación fue secreta.", words.get(0));
     }
 
     @Test
@@ -212,8 +212,8 @@ class SecretBallotTest {
         client.ok(secretary, post(session + "/attendance"), client.attendance(7, "0", "1"));
         client.ok(secretary, post(session + "/close"), "{}");
         assertThat(minutes(session, secretary))
-                .contains("votaron 5, y los votos no se contaron.", "se destruyeron sin abrirse")
-                .doesNotContain("0 a favor", "A favor: 0", "\"value\":\"0\"");
+                .contains("cinco votaron.", "se destruyeron sin abrirse")
+                .doesNotContain("cero votos", "abstenciones.", "\"value\":\"0\"");
     }
 
     private String minutes(String session, UUID reader) {

@@ -83,12 +83,8 @@ class AgendaTest {
                 .isTrue();
         assertThat(minutes(session, secretary))
                 .contains(
-                        "El Consejo se dio por informado, con 1 miembro presente.",
-                        "(Informativo): Informado.",
-                        "(De los asistentes): ",
-                        "presenta Ana Gómez",
-                        "asiste por invitación: Marta Ruiz")
-                .doesNotContain("se requerían 0");
+                        "El Consejo se dio por informado.", "Proposiciones y varios", "a cargo de Ana Gómez", "Invitados", "Marta Ruiz")
+.doesNotContain("era de cero");
         assertThat(client.trailOf(council.body())).contains("council.point-taken-up", "council.point-heard");
     }
 

@@ -117,8 +117,8 @@ class SessionOutcomeTest {
                                 "$.items[*].id")
                         .get(0);
         assertThat(client.ok(secretary, get(minutes), null))
-                .contains("Hubo quórum: 3 miembros presentes; se requerían 3.")
-                .contains("Podían votar 5 miembros; votaron 3, 3 a favor.");
+                .contains("Aprobado con tres votos a favor.")
+.contains("De cinco miembros habilitados, tres estaban presentes y tres votaron. El quórum era de tres");
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.council.session.AttendanceMode;
-import org.hito.council.session.SessionRecords;
+import org.hito.council.session.Session;
 import org.hito.council.session.SessionSeat;
 import org.hito.council.session.Stay;
 import org.hito.identity.People;
@@ -29,18 +29,18 @@ class AttendanceRows {
             UUID seat, @Nullable Integer stay, String name, String institution, List<AttendanceMode> modes,
             AttendanceMode mode, @Nullable LocalTime arrived, @Nullable LocalTime left) {}
 
-    private final SessionRecords sessions;
+    
     private final People people;
     private final CommunityCalendar calendar;
 
-    AttendanceRows(SessionRecords sessions, People people, CommunityCalendar calendar) {
-        this.sessions = sessions;
+    AttendanceRows( People people, CommunityCalendar calendar) {
+        
         this.people = people;
         this.calendar = calendar;
     }
 
-    List<Row> of(UUID session) {
-        List<SessionSeat> seats = sessions.of(session).seats();
+    List<Row> of(Session session) {
+        List<SessionSeat> seats = session.seats();
         Map<UUID, PersonView> names = people.all(seats.stream()
                 .flatMap(it -> Stream.concat(Stream.ofNullable(it.holder()), it.sat().stream().map(Stay::person)))
                 .collect(Collectors.toSet()));

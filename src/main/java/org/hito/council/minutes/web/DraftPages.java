@@ -11,6 +11,8 @@ import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.MinutesReading;
 import org.hito.council.minutes.SentComment;
+import org.hito.council.session.Session;
+import org.hito.council.session.SessionRecords;
 import org.hito.form.FormInvalid;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.BadInput;
@@ -39,14 +41,15 @@ class DraftPages {
     private final Commands commands;
     private final MessageSource messages;
     private final AttendanceRows attendance;
+private final SessionRecords sessions;
 
-    DraftPages(MinutesList list, MinutesReading reading, DraftViews views, Commands commands, MessageSource messages, AttendanceRows attendance) {
+    DraftPages(MinutesList list, MinutesReading reading, DraftViews views, Commands commands, MessageSource messages, AttendanceRows attendance, SessionRecords sessions) {
         this.list = list;
         this.reading = reading;
         this.views = views;
         this.commands = commands;
         this.messages = messages;
-        this.attendance = attendance;
+        this.attendance = attendance; this.sessions = sessions;
     }
 
     @GetMapping("/draft")
@@ -58,7 +61,9 @@ class DraftPages {
         DraftView draft = views.of(minutes.id());
         model.addAttribute("draft", draft);
         if (minutes.session() != null && draft.may("word")) {
-            model.addAttribute("attendance", attendance.of(minutes.session()));
+            Session session = sessions.of(minutes.session());
+model.addAttribute("attendance", attendance.of(session));
+model.addAttribute("formalities", session.formalities());
         }
         return "council/draft";
     }

@@ -1,9 +1,12 @@
 package org.hito.council.minutes.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.hito.council.minutes.Minutes;
+import org.hito.council.minutes.MinutesExtracts;
+import org.hito.council.minutes.MinutesFile;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.MinutesPaper;
 import org.hito.council.minutes.MinutesReading;
@@ -12,6 +15,7 @@ import org.hito.council.minutes.WrittenVotes;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -28,13 +32,14 @@ class MinutesApi {
     private final MinutesList list;
     private final MinutesViews views;
     private final MinutesPaper paper;
+private final MinutesExtracts extracts;
     private final MinutesReading reading;
     private final WrittenVotes votes;
 
-    MinutesApi(MinutesList list, MinutesViews views, MinutesPaper paper, MinutesReading reading, WrittenVotes votes) {
+    MinutesApi(MinutesList list, MinutesViews views, MinutesPaper paper, MinutesExtracts extracts, MinutesReading reading, WrittenVotes votes) {
         this.list = list;
         this.views = views;
-        this.paper = paper;
+        this.paper = paper; this.extracts = extracts;
         this.reading = reading;
         this.votes = votes;
     }
@@ -81,6 +86,23 @@ class MinutesApi {
     ResponseEntity<byte[]> pdf(@PathVariable String id) {
         Minutes minutes = list.visible(Ids.of(id));
         reading.read(minutes.id());
-        return MinutesDownload.of(minutes, paper, MinutesViews.language());
-    }
+        return MinutesDownload.of(paper.file(minutes, MinutesViews.language()));
+}
+
+@GetMapping(value = "/{id}/annex.pdf", produces = "application/pdf")
+@Operation(summary = "Download the voting log that is annexed to minutes")
+ResponseEntity<byte[]> annex(@PathVariable String id) {
+Minutes minutes = list.visible(Ids.of(id));
+reading.read(minutes.id());
+return MinutesDownload.of(paper.annex(minutes, MinutesViews.language()));
+}
+
+@TodayOnly
+@GetMapping(value = "/{id}/extracts/{initiative}", produces = "application/pdf")
+@Operation(summary = "Download the parts of signed minutes that concern an initiative")
+ResponseEntity<byte[]> extract(@PathVariable String id, @PathVariable String initiative) {
+MinutesFile file = extracts.read(Ids.of(id), Ids.of(initiative), MinutesViews.language());
+reading.read(Ids.of(id));
+return MinutesDownload.of(file);
+}
 }

@@ -2,7 +2,7 @@ package org.hito.council.minutes.web;
 
 import java.nio.charset.StandardCharsets;
 import org.hito.council.minutes.Minutes;
-import org.hito.council.minutes.MinutesPaper;
+import org.hito.council.minutes.MinutesFile;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -13,18 +13,16 @@ final class MinutesDownload {
 
     private MinutesDownload() {}
 
-    static ResponseEntity<byte[]> of(Minutes minutes, MinutesPaper paper, String language) {
-        String name =
-                minutes.in(language).title() + " - " + minutes.in(language).body() + ".pdf";
+    static ResponseEntity<byte[]> of(MinutesFile file) {
         return ResponseEntity.ok()
                 .contentType(MediaType.APPLICATION_PDF)
-                .header(HttpHeaders.CONTENT_LANGUAGE, language)
+                .header(HttpHeaders.CONTENT_LANGUAGE, MinutesViews.language())
                 .header(
                         HttpHeaders.CONTENT_DISPOSITION,
                         ContentDisposition.inline()
-                                .filename(name, StandardCharsets.UTF_8)
+                                .filename(file.name(), StandardCharsets.UTF_8)
                                 .build()
                                 .toString())
-                .body(paper.of(minutes, language));
+                .body(file.content());
     }
 }

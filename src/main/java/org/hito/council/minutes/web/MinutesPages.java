@@ -5,6 +5,8 @@ import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.council.minutes.DraftDesk;
 import org.hito.council.minutes.Minutes;
+import org.hito.council.minutes.MinutesExtracts;
+import org.hito.council.minutes.MinutesFile;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.MinutesPaper;
 import org.hito.council.minutes.MinutesReading;
@@ -16,6 +18,7 @@ import org.hito.identity.DemoProfile;
 import org.hito.identity.FieldsRefused;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
+import org.hito.platform.past.TodayOnly;
 import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -39,6 +42,7 @@ class MinutesPages {
     private final MinutesList list;
     private final MinutesViews views;
     private final MinutesPaper paper;
+private final MinutesExtracts extracts;
     private final MinutesReading reading;
     private final DemoProfile demo;
     private final WrittenVotes votes;
@@ -48,7 +52,7 @@ class MinutesPages {
     MinutesPages(
             MinutesList list,
             MinutesViews views,
-            MinutesPaper paper,
+            MinutesPaper paper, MinutesExtracts extracts,
             MinutesReading reading,
             DemoProfile demo,
             WrittenVotes votes,
@@ -56,7 +60,7 @@ class MinutesPages {
             Commands commands) {
         this.list = list;
         this.views = views;
-        this.paper = paper;
+        this.paper = paper; this.extracts = extracts;
         this.reading = reading;
         this.demo = demo;
         this.votes = votes;
@@ -98,8 +102,23 @@ class MinutesPages {
     ResponseEntity<byte[]> pdf(@PathVariable String id) {
         Minutes minutes = list.visible(Ids.of(id));
         reading.read(minutes.id());
-        return MinutesDownload.of(minutes, paper, MinutesViews.language());
-    }
+        return MinutesDownload.of(paper.file(minutes, MinutesViews.language()));
+}
+
+@GetMapping(value = "/{id}/annex.pdf", produces = "application/pdf")
+ResponseEntity<byte[]> annex(@PathVariable String id) {
+Minutes minutes = list.visible(Ids.of(id));
+reading.read(minutes.id());
+return MinutesDownload.of(paper.annex(minutes, MinutesViews.language()));
+}
+
+@TodayOnly
+@GetMapping(value = "/{id}/extracts/{initiative}", produces = "application/pdf")
+ResponseEntity<byte[]> extract(@PathVariable String id, @PathVariable String initiative) {
+MinutesFile file = extracts.read(Ids.of(id), Ids.of(initiative), MinutesViews.language());
+reading.read(Ids.of(id));
+return MinutesDownload.of(file);
+}
 
     @PostMapping("/{id}/signatures")
     String sign(

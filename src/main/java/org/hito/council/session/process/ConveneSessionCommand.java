@@ -1,13 +1,14 @@
 package org.hito.council.session.process;
 
-import java.util.HashMap;
-import java.util.Comparator;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -25,6 +26,7 @@ import org.hito.council.session.NoticePeriod;
 import org.hito.council.session.OwnWords;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionId;
+import org.hito.council.session.SessionType;
 import org.hito.council.session.UsualAgendas;
 import org.hito.council.session.UsualAgendas.UsualAgenda;
 import org.hito.council.session.WaitingMatters;
@@ -276,7 +278,7 @@ public class ConveneSessionCommand
                         .map(ConveneSessionCommand::other)
                         .toList(),
                 form.urgency(),
-                Boolean.TRUE.equals(form.anyOther())));
+                Boolean.TRUE.equals(form.anyOther()), Objects.requireNonNullElse(form.type(), SessionType.ORDINARY)));
         if (Boolean.TRUE.equals(form.keepAgenda())) {
             usual.keep(body, agenda(input, form));
         }

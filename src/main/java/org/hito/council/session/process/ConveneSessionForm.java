@@ -3,6 +3,7 @@ package org.hito.council.session.process;
 import java.time.LocalDate;
 import java.util.List;
 import org.hito.council.session.SessionMode;
+import org.hito.council.session.SessionType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param agendaName the same, but only for whoever chooses the agenda of that name
  */
 public record ConveneSessionForm(
-        String body,
+        String body, @Nullable SessionType type,
         LocalDate date,
         @Nullable String urgency,
         String time,

@@ -16,6 +16,7 @@ import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.AgendaStatus;
 import org.hito.council.session.AttendanceMode;
+import org.hito.council.session.Formalities;
 import org.hito.council.session.Guest;
 import org.hito.council.session.Office;
 import org.hito.council.session.SessionMode;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param seats filled seats of the body
  * @param quorum seats that a point asks for at which nobody is recused
  * @param grounds why it was cancelled
- * @param may what the reader may do now: attendance, cancel, add, arrange, move, relocate, remark, close, apologies, officers
+ * @param may what the reader may do now: attendance, cancel, add, arrange, move, relocate, remark, close, apologies, officers, approve-agenda
  */
 public record SessionView(
         UUID id,
@@ -46,7 +47,7 @@ public record SessionView(
         String notice,
         boolean secondCall,
         Who secretary,
-        List<OfficerView> officers,
+        List<OfficerView> officers, Formalities formalities,
         Who convenedBy,
         OffsetDateTime convenedAt,
         OffsetDateTime planned,

@@ -109,7 +109,7 @@ class SessionViews {
                         .filter(it -> session.started() != null || it.until() == null)
                         .map(it -> new SessionView.OfficerView(
                                 it.office(), who(it.person(), names), it.acting(), calendar.at(it.from()), at(it.until())))
-                        .toList(),
+                        .toList(), session.formalities(),
                 who(session.convenedBy(), names),
                 calendar.at(session.convenedAt()),
                 calendar.at(session.planned()),
