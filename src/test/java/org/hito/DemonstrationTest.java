@@ -51,7 +51,10 @@ class DemonstrationTest {
                 .orElseThrow();
         String id = first.path("id").asString();
 
-        String text = Paper.flat(Paper.text(client.bytes("chair", "/api/minutes/" + id + "/pdf?lang=es")));
+        byte[] pdf = client.bytes("chair", "/api/minutes/" + id + "/pdf?lang=es");
+String text = Paper.text(pdf);
+
+assertThat(Paper.pages(pdf)).isBetween(2, 3);
 
         assertThat(text)
                 .contains("Sesión ordinaria", "de un total de siete", "Los asistentes aprobaron")
@@ -59,7 +62,7 @@ class DemonstrationTest {
 .containsSubsequence("Punto 1.", "Textil/Confección, Diseño y Moda", "sujeto a las condiciones", "Punto 2.", "Servicios de Medicina y Odontología", "Devuelto para ajustes", "Punto 3.", "Tecnologías de la Información y las Comunicaciones", "No hubo quórum")
                 .contains("Demostrar la fuente de los recursos del segundo año")
                 .contains("Firmar el convenio de uso del laboratorio textil con la universidad")
-                .contains("Nuestra entidad es dueña de dos de las clínicas que se benefician.");
+                .contains("Nuestra entidad es dueña de dos de las clínicas que se benefician");
         assertThat(client.get("auditor", "/api/minutes/" + id).body().path("signatures"))
                 .hasSize(2);
     }

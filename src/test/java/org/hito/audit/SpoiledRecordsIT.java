@@ -77,6 +77,7 @@ class SpoiledRecordsIT {
             council_minutes_file | minutes | content
             council_draft_wording | minutes | recommendations
             council_session | session | mode place planned status secretary second_call
+            council_session | session | type agenda_approved | agenda_approved
             council_session_seat | session | holder position substitute
             values of council_session_point | session | round present needed
             values of council_session_point | session | item status | session IN (SELECT s.id FROM council_session s WHERE s.status = 'CLOSED')

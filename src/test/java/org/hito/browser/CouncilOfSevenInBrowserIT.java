@@ -99,14 +99,14 @@ count(2);
     }
 
     private void says(List<String> items, byte[] pdf) throws IOException {
-        String words = Paper.text(pdf).replaceAll("Acta núm\\. \\d+ · [^/]* / \\d+ ", "");
+        String words = Paper.text(pdf);
         assertThat(words)
                 .contains("Medio de convocatoria Por correo electrónico a cada miembro")
                 .contains("Sesión ordinaria", "de un total de siete", "Los asistentes aprobaron")
 .contains(name("substitute") + " (suplente de " + name("council3") + ")")
 .containsPattern("Presencial, (desde las|de) \\d\\d:\\d\\d")
 .contains("Ausentes " + name("council6"))
-.containsPattern(name("council2") + ", de [^:]*, declaró un impedimento")
+.containsPattern(name("council2") + " \\([^)]*\\) declaró un impedimento")
 .contains("Firmar el convenio", "Sumar dos universidades")
                 .contains("El acta está firmada y no admite cambios.");
         List<String> outcomes = List.of("Aprobado con un voto a favor y tres condicionados", "Devuelto para ajustes con cuatro votos", "No hubo quórum");

@@ -129,7 +129,7 @@ class SessionOfTenInBrowserIT {
 
         phone(secretary).tap("a[href^='/minutes/']").mustBeSound();
         byte[] pdf = phone(secretary).file(phone(secretary).path() + "/pdf?lang=es");
-        says(Paper.text(pdf).replaceAll("Acta núm\\. \\d+ · [^/]* / \\d+ ", ""));
+        says(Paper.text(pdf));
     }
 
     private static void says(String words) {

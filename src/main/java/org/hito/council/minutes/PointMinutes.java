@@ -49,8 +49,8 @@ private List<String> summary() {
 if (sources.approvals().contains(item.id())) { return List.of(words.say("summary.minutes")); }
 List<String> lines = new ArrayList<>(question());
 String context = context();
-if (!context.isEmpty()) { lines.add(0, context); }
-return lines.isEmpty() && point.heard() ? List.of(words.say("summary.heard")) : lines;
+if (!context.isEmpty()) { lines.add(context); }
+return lines;
 }
 
 private String context() {
@@ -64,12 +64,16 @@ if (!item.parties().isEmpty()) { sentences.add(Wording.sentence(words.say("summa
 return String.join(" ", sentences);
 }
 
+/** Quotes the request, because its claims are the submitter's and not those of the people who sign. */
 private List<String> question() {
 List<String> lines = sources.question(item, words);
-if (lines.size() <= SUMMARY_LINES || point.round() == null) { return lines; }
-// Stops before a list, so that none is cut short.
-return List.of(Stream.concat(lines.stream().limit(SUMMARY_LINES).takeWhile(it -> !it.endsWith(":") && !it.startsWith(FrozenText.BULLET)).map(Wording::sentence),
-Stream.of(words.say("asked.in-annex"))).collect(Collectors.joining(" ")));
+if (point.heard() || lines.isEmpty()) { return lines; }
+boolean whole = lines.size() <= SUMMARY_LINES || point.round() == null;
+// A shortened text stops before a list, so that none is cut short.
+String quoted = (whole ? lines.stream() : lines.stream().limit(SUMMARY_LINES).takeWhile(it -> !it.endsWith(":") && !it.startsWith(FrozenText.BULLET)))
+.map(Wording::sentence).collect(Collectors.joining(" "));
+String request = quoted.isEmpty() ? "" : words.say("summary.request", words.quote(quoted));
+return List.of(whole ? request : (request + " " + words.say("asked.in-annex")).strip());
 }
 
 private List<String> decision() {

@@ -69,7 +69,7 @@ private String recusal(RollSeat seat, RollSeat.Recusal recusal) {
 List<String> sentences = new ArrayList<>();
 sentences.add(words.say("recused." + recusal.kind(), voters.name(seat), seat.institution()));
 if (recusal.grounds() != null && seat.claims().stream().noneMatch(it -> it.grounds().equals(recusal.grounds()))) {
-sentences.add(words.say("grounds", Wording.sentence(recusal.grounds())));
+sentences.add(words.say("grounds", words.quote(recusal.grounds())));
 }
 if (seat.hasCast()) { sentences.add(words.say("recusal.withdrawn")); }
 return String.join(" ", sentences);
@@ -94,7 +94,7 @@ return Stream.concat(toConsent, toHands);
 private Stream<String> reasons() {
 Predicate<Ballot> dissents = it -> it.vote() != Vote.APPROVE && it.vote() != Vote.APPROVE_WITH_CONDITIONS;
 return ballots().filter(dissents).flatMap(it -> Stream.ofNullable(it.grounds())).distinct()
-.flatMap(grounds -> named("reasons", cast(dissents.and(it -> grounds.equals(it.grounds()))), Wording.sentence(grounds)));
+.flatMap(grounds -> named("reasons", cast(dissents.and(it -> grounds.equals(it.grounds()))), words.quote(grounds)));
 }
 
 private Stream<String> conditionsNotAdopted() {

@@ -71,6 +71,9 @@ String line = line(written);
 return line.isEmpty() || ".!?…:".indexOf(line.charAt(line.length() - 1)) >= 0 ? line : line + ".";
 }
 
+/** Somebody's own words in quotation marks, as the end of a sentence. */
+String quote(String written) { return say("quote", line(written).replaceFirst("(?<!\\.)\\.$", "")); }
+
 /** Spells out numbers up to twenty, as is usual in both languages. */
 String spelled(int number) {
 List<String> words = List.of(say("numbers").split(",", -1));

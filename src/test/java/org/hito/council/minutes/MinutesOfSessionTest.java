@@ -171,7 +171,7 @@ class MinutesOfSessionTest {
 .contains("Ausentes member6 (Entidad 7)")
 .contains("1. Movilizar la moda 2. Mapa del cluster 3. Plan de acción")
 .contains("Devuelto para ajustes con cuatro votos por la devolución.")
-.contains("member2, de Entidad 3, declaró un impedimento y no participó en la decisión. Razones: Somos proveedores")
+.contains("member2 (Entidad 3) declaró un impedimento y no participó en la decisión. Razones: «Somos proveedores».")
                 .contains("A favor 1 A favor con condiciones 3 Por devolver 0 En contra 0 Abstención 0 Sin emitir 2")
                 .contains("Entidad 4 Suplente Gómez (suplente de member3) A favor con condiciones")
                 .contains("Entidad 3 member2 Con impedimento, no vota")

@@ -87,7 +87,7 @@ class MinutesTest {
 .contains("Presencial, desde las 15:42")
 .contains("Ausentes member6 (Entidad 7)")
 .containsSubsequence("Punto 1. Movilizar la moda", "sujeto a las condiciones", "Punto 2. Mapa del cluster", "Devuelto para ajustes", "Punto 3. Plan de acción", "No hubo quórum")
-.contains("member2, de Entidad 3, declaró un impedimento", "Razones: Somos proveedores")
+.contains("member2 (Entidad 3) declaró un impedimento", "Razones: «Somos proveedores».")
 .contains("Firmar el convenio Condición 1 Director Núñez 1 de mayo de 2031")
 .contains("Estaban presentes tres miembros y el quórum era de cuatro.")
 .contains("member1 dejó la siguiente constancia: Pido que conste mi apoyo.")

@@ -1,6 +1,7 @@
 package org.hito.council.minutes;
 
 import java.io.IOException;
+import java.util.regex.Pattern;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
@@ -9,13 +10,16 @@ import org.hito.testing.PdfUa;
 /** What a reader of the file finds. */
 public final class Paper {
 
-    private Paper() {}
+    /** Left out, because it would interrupt a sentence that continues on the next page. */
+private static final Pattern MINUTES_FOOTER = Pattern.compile("(?m)^(Acta núm|Minutes no)\\. \\d+[^/·\\n]* · [^/]*\\d+ / \\d+\\s*$");
+
+private Paper() {}
 
     /** Its lines joined, of a paper that everybody can follow. */
     public static String text(byte[] pdf) throws IOException {
         PdfUa.mustHold(pdf);
         try (PDDocument document = Loader.loadPDF(pdf)) {
-            return flat(new PDFTextStripper().getText(document));
+            return flat(MINUTES_FOOTER.matcher(new PDFTextStripper().getText(document)).replaceAll(""));
         }
     }
 

@@ -90,7 +90,7 @@ vote(Vote.APPROVE, member(0), member(1), member(2), substitute);
 String minutes = close(member(0));
 approveAndSign(minutes, member(0), secretary);
 
-assertThat(text(minutes)).contains("member3, de Entidad 4, declaró un impedimento", "De cuatro miembros habilitados");
+assertThat(text(minutes)).contains("member3 (Entidad 4) declaró un impedimento", "De cuatro miembros habilitados");
 client.refused(403, member(3), get(minutes + "/extracts/" + council.initiative()), null);
 }
 
