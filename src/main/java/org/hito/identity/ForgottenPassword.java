@@ -1,5 +1,7 @@
 package org.hito.identity;
 
+import java.nio.charset.StandardCharsets;
+import java.net.URLEncoder;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -63,18 +65,19 @@ public class ForgottenPassword {
 
     /**
      * @param typed username or mail address
+     * @param to the page to open once the password is set
      * @return done when letters are written, for whoever waits; failures are in the log
      * @throws org.hito.platform.TooMany after too many tries
      */
-    public CompletableFuture<Void> ask(String typed, String address) {
+    public CompletableFuture<Void> ask(String typed, String to, String address) {
         String who = typed.strip().toLowerCase(Locale.ROOT);
         throttle.enter("forgotten password of " + who, address);
         return mail.leaves() && !who.isEmpty()
-                ? CompletableFuture.runAsync(() -> write(who)).exceptionally(ForgottenPassword::told)
+                ? CompletableFuture.runAsync(() -> write(who, to)).exceptionally(ForgottenPassword::told)
                 : CompletableFuture.completedFuture(null);
     }
 
-    private void write(String who) {
+    private void write(String who, String to) {
         List<UUID> known = jdbc.sql(
                         """
                         SELECT id FROM person WHERE email IS NOT NULL AND (username = :who OR lower(email) = :who)
@@ -95,7 +98,7 @@ public class ForgottenPassword {
                             Map.of("username", it.username()),
                             passwords
                                     .link(it.id(), "identity.password-link-asked")
-                                    .path()));
+                                    .path() + (to.equals("/") ? "" : "&to=" + URLEncoder.encode(to, StandardCharsets.UTF_8))));
                 }));
     }
 

@@ -45,7 +45,10 @@ public class FreshPassword {
         return true;
     }
 
-    /** How a wrong one is refused. */
+    /** Whether the acting person has a password at all. */
+public boolean exists() { return people.hasPassword(currentActor.person()); }
+
+/** How a wrong one is refused. */
     public ProblemException wrong() {
         return rules.check().refuse("password", "option").refused();
     }

@@ -122,9 +122,11 @@ public class PasswordChange {
                 .filter(PersonView::enabled);
     }
 
-    public void byLink(String token, String fresh) {
+    /** Returns the person whose password was set. */
+public UUID byLink(String token, String fresh) {
         PersonView known = ofLink(token).orElseThrow(() -> new NotFound("problem.password-link-gone"));
         chosen(known.id(), fresh, () -> {});
+return known.id();
     }
 
     /**

@@ -128,7 +128,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
                                 "identity.password-link-made",
                                 "identity.password-set",
                                 "identity.sessions-ended",
-                                "identity.sign-in-failed",
+                                "identity.sign-in-failed", "identity.sign-in-link-sent", "identity.sign-in-link-used",
                                 "identity.sign-in-throttled",
                                 "identity.signed-in-by",
                                 "identity.signed-in",

@@ -13,7 +13,7 @@
             "passkey",
             "password_link",
             "person*",
-            "sign_in_tries",
+            "sign_in_*",
             "spring_session*"
         })
 @NullMarked

@@ -40,6 +40,7 @@ class ComparedColumnsTest {
             council_condition | lapsed_at
             council_item | secret
             council_minutes | body
+            council_minutes_signature | provider
             council_opinion_request | project
             council_question | item asked_by asked_at text answered_by answered_at answer
             council_recusal_claim | round seat claimed_by grounds claimed_at upheld ruled_by reasons ruled_at

@@ -73,7 +73,7 @@ class SpoiledRecordsIT {
             council_opinion_request | consultation | grounds ended_by closed_at closed_by | ended_by = 'DIRECTOR'
             council_minutes | minutes | number text digest status about drafted_at approved_at
             council_minutes | minutes | checkpoint | status = 'SIGNED'
-            council_minutes_signature | minutes | statement person signed_at
+            council_minutes_signature | minutes | statement person signed_at method
             council_minutes_file | minutes | content
             council_draft_wording | minutes | recommendations
             council_session | session | mode place planned status secretary second_call

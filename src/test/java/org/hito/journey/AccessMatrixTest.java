@@ -78,7 +78,7 @@ class AccessMatrixTest {
             "DELETE /api/tokens/{id}",
             "GET /sign-in",
             "POST /sign-in",
-            "POST /sign-in/demo",
+            "POST /sign-in/demo", "GET /sign-in/link", "POST /sign-in/link", "POST /sign-in/link/confirm",
             "GET /sign-in/passkey",
             "POST /sign-in/passkey",
             "POST /sign-out",

@@ -100,18 +100,17 @@ class InvitedPeopleTest {
             mvc.perform(post("/forgotten-password").with(csrf()).param("who", who))
                     .andExpect(redirectedUrl("/forgotten-password"));
         }
-        forgotten.ask(mail, "10.1.1.1").join();
+        forgotten.ask(mail, "/", "10.1.1.1").join();
         String link = link(mail, "/new-password?token=");
         mvc.perform(post("/new-password")
                         .with(csrf())
                         .param("token", link.substring(link.indexOf('=') + 1))
-                        .param("password", "otra puerta abierta"))
-                .andExpect(redirectedUrl("/sign-in"));
+                        .param("password", "otra puerta abierta")).andExpect(redirectedUrl("/"));
         mvc.perform(post("/sign-in").with(csrf()).param("username", mail).param("password", PASSWORD))
                 .andExpect(status().isUnauthorized());
 
         for (int i = 0; i < 4; i++) {
-            forgotten.ask("alguien", "10.1.1.2").join();
+            forgotten.ask("alguien", "/", "10.1.1.2").join();
         }
         mvc.perform(get("/forgotten-password"))
                 .andExpect(content().string(not(containsString("El envío de correo no está configurado"))));

@@ -1,5 +1,6 @@
 package org.hito.council.minutes;
 
+import org.hito.identity.IdentityCheck;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;
@@ -54,7 +55,7 @@ public record Minutes(
     public record Approval(UUID by, Instant at, @Nullable UUID round) {}
 
     /** @param statement what the person declared with it */
-    public record Signature(SignsAs as, UUID person, String statement, Instant at) {}
+    public record Signature(SignsAs as, UUID person, String statement, Instant at, IdentityCheck identity) {}
 
     public MinutesText in(String language) {
         return language.equals("en") ? english : spanish;

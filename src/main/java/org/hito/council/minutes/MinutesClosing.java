@@ -66,7 +66,7 @@ public record MinutesClosing(String standing, List<Signed> signatures, List<Fact
                 .map(it -> new Signed(
                         words.constant(as),
                         words.name(it.person()),
-                        words.say("signed", Wording.line(it.statement()), words.moment(it.at())),
+                        words.say("signed", Wording.line(it.statement()), words.moment(it.at())) + " " + words.texts().getMessage("identity.check.passed." + it.identity().method(), new Object[] {it.identity().provider()}, words.locale()),
                         true))
                 .orElseGet(() -> new Signed(
                         words.constant(as),

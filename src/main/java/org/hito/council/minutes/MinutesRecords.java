@@ -164,6 +164,11 @@ class MinutesRecords implements RecordDeclaration {
                                         FROM council_minutes_signature s JOIN council_minutes m ON m.id = s.minutes
                                         """))
                         .since("signedAt"),
+new Comparison(MINUTES, Set.of("council.minutes-signed"), List.of(MINUTES, "signsAs"), List.of("identityCheck", "provider"), COPY, of(
+                                """
+                                SELECT s.minutes, m.body, s.signs_as AS "signsAs", s.method AS "identityCheck", s.provider
+                                FROM council_minutes_signature s JOIN council_minutes m ON m.id = s.minutes
+                                """)),
                 new Comparison(
                                 MINUTES,
                                 Set.of(MinutesTrail.CLOSED),

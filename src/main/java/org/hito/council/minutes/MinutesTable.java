@@ -103,15 +103,15 @@ class MinutesTable {
     void sign(UUID id, Minutes.Signature signature) {
         jdbc.sql(
                         """
-                        INSERT INTO council_minutes_signature (minutes, signs_as, person, statement, signed_at)
-                        VALUES (?, ?, ?, ?, ?)
+                        INSERT INTO council_minutes_signature (minutes, signs_as, person, statement, signed_at, method, provider)
+                        VALUES (?, ?, ?, ?, ?, ?, ?)
                         """)
                 .params(
                         id,
                         signature.as().name(),
                         signature.person(),
                         signature.statement(),
-                        Timestamp.from(signature.at()))
+                        Timestamp.from(signature.at()), signature.identity().method().name()).param(signature.identity().provider())
                 .update();
     }
 
@@ -177,7 +177,10 @@ class MinutesTable {
 
     private Map<UUID, List<Minutes.Signature>> signatures(UUID[] ids) {
         return grouped(jdbc.sql(
-                        "SELECT *, signs_as AS as, signed_at AS at FROM council_minutes_signature WHERE minutes = ANY (?) ORDER BY signed_at, signs_as")
+                        """
+                        SELECT *, signs_as AS as, signed_at AS at, coalesce(method, 'PASSWORD') AS identity_method, provider AS identity_provider
+                        FROM council_minutes_signature WHERE minutes = ANY (?) ORDER BY signed_at, signs_as
+                        """)
                 .param(ids)
                 .query((row, n) -> Map.entry(row.getObject("minutes", UUID.class), SIGNATURE.mapRow(row, n)))
                 .list());

@@ -1,5 +1,8 @@
 package org.hito.council.minutes;
 
+import java.util.Optional;
+import org.hito.identity.IdentityChecks;
+import org.hito.identity.IdentityCheck;
 import java.time.Clock;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
@@ -17,7 +20,8 @@ import org.springframework.core.annotation.Order;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * The chair and the secretary each sign with their password. The second signature closes the minutes: the PDFs are
+ * The chair and the secretary each sign after proving their identity again, by password, passkey or provider.
+ * The second signature closes the minutes: the PDFs are
  * produced in both languages, and nothing changes afterwards. No database connection is held while a password is
  * checked.
  */
@@ -44,6 +48,7 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
     private final CurrentActor currentActor;
     private final Clock clock;
     private final MinutesContext.Loader loader;
+    private final IdentityChecks checks;
 
     SignMinutes(
             MinutesTable table,
@@ -53,7 +58,7 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
             TransactionTemplate transaction,
             CurrentActor currentActor,
             Clock clock,
-            MinutesContext.Loader loader) {
+            MinutesContext.Loader loader, IdentityChecks checks) {
         this.table = table;
         this.trail = trail;
         this.close = close;
@@ -62,6 +67,7 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
         this.currentActor = currentActor;
         this.clock = clock;
         this.loader = loader;
+        this.checks = checks;
     }
 
     /** Takes no lock here: {@link #execute} locks the minutes after it has checked the password. */
@@ -91,23 +97,31 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
 
     @Override
     public None execute(MinutesContext context, SentSignature input, InputCheck check) {
-        String typed = check.text("password", input.password(), MAX_PASSWORD);
-        String statement = check.text("statement", input.statement(), MAX_STATEMENT);
-        check.validate();
-        if (!password.isOfActing(typed)) {
-            transaction.executeWithoutResult(status -> trail.wrongPassword(context.minutes()));
-            throw password.wrong();
-        }
-        transaction.executeWithoutResult(status -> sign(loader.lock(context.target()), statement));
-        return None.NONE;
-    }
+        Optional<IdentityCheck> passed = checks.passedFor(page(context));
+boolean byPassword = passed.isEmpty() && password.exists();
+String typed = byPassword ? check.text("password", input.password(), MAX_PASSWORD) : "";
+String statement = check.text("statement", input.statement(), MAX_STATEMENT);
+check.validate();
+IdentityCheck identity = byPassword ? checkPassword(context, typed) : passed.orElseThrow(() -> StateMoved.slip("problem.identity-check-needed"));
+transaction.executeWithoutResult(status -> sign(loader.lock(context.target()), statement, identity));
+checks.consume();
+return None.NONE;
+}
 
-    private void sign(MinutesContext context, String statement) {
+private IdentityCheck checkPassword(MinutesContext context, String typed) {
+if (!password.isOfActing(typed)) {
+transaction.executeWithoutResult(status -> trail.wrongPassword(context.minutes()));
+throw password.wrong();
+}
+return IdentityCheck.PASSWORD;
+}
+
+    private void sign(MinutesContext context, String statement, IdentityCheck identity) {
         permission(context).and(precondition(context)).require();
         Minutes minutes = context.minutes();
         UUID id = minutes.id();
         SignsAs as = context.standing().awaited(minutes).orElseThrow();
-        Minutes.Signature signature = new Minutes.Signature(as, currentActor.person(), statement, clock.instant());
+        Minutes.Signature signature = new Minutes.Signature(as, currentActor.person(), statement, clock.instant(), identity);
         table.sign(id, signature);
         trail.signed(minutes, signature);
         if (minutes.signatures().size() + 1 == SignsAs.values().length) {

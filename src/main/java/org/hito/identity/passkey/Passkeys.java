@@ -1,5 +1,8 @@
 package org.hito.identity.passkey;
 
+import org.hito.identity.IdentityCheckSource;
+import org.hito.identity.IdentityCheck;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -28,7 +31,9 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Who has which passkeys, and who has to show one. */
 @Component("passkeys")
-public class Passkeys implements SecondFactor {
+public class Passkeys implements SecondFactor, IdentityCheckSource {
+
+public static final String CHECK = "/me/passkey-check";
 
     private static final int LONGEST_LABEL = 60;
     private static final Set<Role> BOUND = Set.of(Role.ADMINISTRATOR, Role.SECRETARY, Role.AUDITOR);
@@ -80,7 +85,14 @@ public class Passkeys implements SecondFactor {
                         .anyMatch(it -> it.position().equals("CHAIR"));
     }
 
-    public boolean has(UUID person) {
+    @Override
+public List<Offer> offers(UUID person, Instant signedInAt) {
+List<Passkey> owned = offered() ? table.of(person) : List.of();
+return owned.isEmpty() || owned.stream().anyMatch(it -> it.madeAt().isAfter(signedInAt)) ? List.of() : List.of(new Offer(IdentityCheck.PASSKEY, CHECK));
+}
+
+@Override
+public boolean has(UUID person) {
         return !table.of(person).isEmpty();
     }
 

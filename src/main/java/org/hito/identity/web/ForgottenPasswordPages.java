@@ -36,32 +36,31 @@ class ForgottenPasswordPages {
     record Forgotten(@Nullable String who) {}
 
     @GetMapping("/forgotten-password")
-    String show(Model model) {
-        return page("", model);
+    String show(@RequestParam @Nullable String to, Model model) {
+        return page("", to, model);
     }
 
     @PostMapping("/forgotten-password")
     String ask(
-            @RequestParam(defaultValue = "") String who,
-            HttpServletRequest request,
+            @RequestParam(defaultValue = "") String who, @RequestParam @Nullable String to, HttpServletRequest request,
             HttpServletResponse response,
             Model model,
             RedirectAttributes redirect) {
         if (who.isBlank()) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             model.addAttribute("error", "identity.forgotten.who.required");
-            return page(who, model);
+            return page(who, to, model);
         }
         try {
-            forgotten.ask(who, request.getRemoteAddr());
+            forgotten.ask(who, OwnPath.checked(to), request.getRemoteAddr());
             redirect.addFlashAttribute("asked", true);
-            return "redirect:/forgotten-password";
+            return "redirect:" + OwnPath.leadingTo("/forgotten-password", to);
         } catch (TooMany tooMany) {
             response.setStatus(HttpStatus.TOO_MANY_REQUESTS.value());
             response.setHeader(HttpHeaders.RETRY_AFTER, String.valueOf(tooMany.retryAfter()));
             model.addAttribute("error", "identity.sign-in.throttled");
             model.addAttribute("wait", tooMany.retryAfter());
-            return page(who, model);
+            return page(who, to, model);
         }
     }
 
@@ -70,10 +69,11 @@ class ForgottenPasswordPages {
     @ResponseStatus(HttpStatus.ACCEPTED)
     @ResponseBody
     void ask(@RequestBody Forgotten sent, HttpServletRequest request) {
-        forgotten.ask(Objects.requireNonNullElse(sent.who, ""), request.getRemoteAddr());
+        forgotten.ask(Objects.requireNonNullElse(sent.who, ""), OwnPath.HOME, request.getRemoteAddr());
     }
 
-    private String page(String who, Model model) {
+    private String page(String who, @Nullable String to, Model model) {
+model.addAttribute("to", OwnPath.checked(to));
         model.addAttribute("who", who);
         model.addAttribute("byMail", forgotten.byMail());
         model.addAttribute("whomToAsk", forgotten.whomToAsk());

@@ -1,5 +1,9 @@
 package org.hito.identity.web;
 
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import org.hito.identity.People;
+import org.jspecify.annotations.Nullable;
 import org.hito.command.NotACommand;
 import org.hito.identity.FieldsRefused;
 import org.hito.identity.FirmAccounts;
@@ -17,7 +21,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Where a link leads by which a person sets a password once. */
+/** Sets a password by a one-time link, and signs the person in. */
 @Controller
 @RequestMapping("/new-password")
 @OpenToFirms
@@ -26,14 +30,19 @@ class NewPasswordPages {
 
     private final PasswordChange passwords;
     private final FirmAccounts accounts;
+    private final Sessions sessions;
+    private final People people;
 
-    NewPasswordPages(PasswordChange passwords, FirmAccounts accounts) {
+    NewPasswordPages(PasswordChange passwords, FirmAccounts accounts, Sessions sessions, People people) {
         this.passwords = passwords;
         this.accounts = accounts;
+        this.sessions = sessions;
+        this.people = people;
     }
 
     @GetMapping
-    String show(@RequestParam(defaultValue = "") String token, Model model) {
+    String show(@RequestParam(defaultValue = "") String token, @RequestParam @Nullable String to, Model model) {
+model.addAttribute("to", OwnPath.checked(to));
         model.addAttribute("holder", person(token));
         model.addAttribute("token", token);
         return "identity/new-password";
@@ -42,16 +51,16 @@ class NewPasswordPages {
     @PostMapping
     ModelAndView set(
             @RequestParam(defaultValue = "") String token,
-            @RequestParam(defaultValue = "") String password,
+            @RequestParam(defaultValue = "") String password, @RequestParam @Nullable String to, HttpServletRequest request, HttpServletResponse response,
             RedirectAttributes redirect) {
         try {
-            passwords.byLink(token, password);
+            people.find(passwords.byLink(token, password)).filter(PersonView::enabled).ifPresent(it -> sessions.begin(it, request, response));
             redirect.addFlashAttribute("notice", "identity.new-password.done");
-            return new ModelAndView("redirect:/sign-in");
+            return new ModelAndView("redirect:" + sessions.next(to, request));
         } catch (FieldsRefused refused) {
             return Refused.page("identity/new-password", refused)
                     .addObject("holder", person(token))
-                    .addObject("token", token);
+                    .addObject("token", token).addObject("to", OwnPath.checked(to));
         }
     }
 
@@ -64,8 +73,8 @@ class NewPasswordPages {
     }
 
     @ExceptionHandler
-    ModelAndView gone(NotFound gone) {
-        return LinkGone.page("identity.link-gone.password");
+    ModelAndView gone(NotFound gone, HttpServletRequest request) {
+        return LinkGone.page("identity.link-gone.password").addObject("to", OwnPath.checked(request.getParameter("to")));
     }
 
     private PersonView person(String token) {

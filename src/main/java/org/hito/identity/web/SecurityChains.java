@@ -1,5 +1,6 @@
 package org.hito.identity.web;
 
+import org.hito.identity.SignInLinks;
 import org.hito.identity.People;
 import org.hito.identity.Tokens;
 import org.hito.platform.NotFound;
@@ -152,7 +153,7 @@ class SecurityChains {
                         .permitAll()
                         .requestMatchers(
                                 "/sign-in",
-                                "/sign-in/demo",
+                                "/sign-in/demo", SignInLinks.PATH, SignInLinks.PATH + "/confirm",
                                 Sessions.SECOND_STEP,
                                 "/sign-in/with/**",
                                 "/login/oauth2/code/*",

@@ -24,23 +24,17 @@ class SignInEntryPoint implements AuthenticationEntryPoint {
         boolean fragment = request.getHeader("HX-Request") != null;
         if (fragment) {
             // A redirect would put the sign-in page into the fragment; this header makes htmx leave the page.
-            response.setHeader("HX-Redirect", request.getContextPath() + signIn(OwnPath.HOME));
+            response.setHeader("HX-Redirect", request.getContextPath() + signIn(OwnPath.referring(request)));
             answers.send(refusal, request, response);
         } else if (ProblemAnswers.asksForDocument(request)) {
             answers.send(refusal, request, response);
         } else {
             boolean reading = HttpMethod.GET.matches(request.getMethod());
-            response.sendRedirect(request.getContextPath() + signIn(reading ? OwnPath.asked(request) : OwnPath.HOME));
+            response.sendRedirect(request.getContextPath() + signIn(reading ? OwnPath.asked(request) : OwnPath.referring(request)));
         }
     }
 
     private static String signIn(String afterwards) {
-        return OwnPath.HOME.equals(afterwards)
-                ? "/sign-in"
-                : UriComponentsBuilder.fromPath("/sign-in")
-                        .queryParam("to", "{to}")
-                        .encode()
-                        .buildAndExpand(afterwards)
-                        .toUriString();
+        return OwnPath.leadingTo("/sign-in", afterwards);
     }
 }

@@ -1,5 +1,6 @@
 package org.hito.identity.web;
 
+import org.hito.identity.SignInLinks;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
@@ -35,13 +36,15 @@ class SignInPages {
     private final DemoProfile demo;
     private final FirstAdministrator first;
     private final OtherWaysIn others;
+    private final SignInLinks links;
 
-    SignInPages(SignIn signIn, Sessions sessions, DemoProfile demo, FirstAdministrator first, OtherWaysIn others) {
+    SignInPages(SignIn signIn, Sessions sessions, DemoProfile demo, FirstAdministrator first, OtherWaysIn others, SignInLinks links) {
         this.signIn = signIn;
         this.sessions = sessions;
         this.demo = demo;
         this.first = first;
         this.others = others;
+        this.links = links;
     }
 
     @GetMapping("/sign-in")
@@ -56,7 +59,7 @@ class SignInPages {
             return "redirect:" + OwnPath.checked(to);
         }
         if (other == null && sessions.halfIn(request).isPresent()) {
-            return "redirect:" + secondStep(to);
+            return "redirect:" + sessions.next(to, request);
         }
         model.addAttribute("goesOn", others.leaving(out).orElse(null));
         return page(to, "", null, model);
@@ -107,21 +110,17 @@ class SignInPages {
     private String begin(
             PersonView person, @Nullable String to, HttpServletRequest request, HttpServletResponse response) {
         sessions.begin(person, request, response);
-        return "redirect:" + (sessions.halfIn(request).isPresent() ? secondStep(to) : OwnPath.checked(to));
+        return "redirect:" + sessions.next(to, request);
     }
 
-    private static String secondStep(@Nullable String to) {
-        return UriComponentsBuilder.fromPath(Sessions.SECOND_STEP)
-                .queryParam("to", "{to}")
-                .encode()
-                .buildAndExpand(OwnPath.checked(to))
-                .toUriString();
-    }
+    
 
     private String page(@Nullable String to, String username, @Nullable String error, Model model) {
         model.addAttribute("to", OwnPath.checked(to));
         model.addAttribute("username", username);
         model.addAttribute("error", error);
+model.addAttribute("linkOffered", links.offered());
+model.addAttribute("forgotten", OwnPath.leadingTo("/forgotten-password", to));
         model.addAttribute("firstIsOpen", first.isOpen());
         model.addAttribute("others", others.offered(OwnPath.checked(to)));
         model.addAttribute("demoPeople", demo.on() ? DemoPeople.all() : List.of());

@@ -1,5 +1,7 @@
 package org.hito.council.minutes;
 
+import org.hito.command.Target;
+import org.hito.command.Commands;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -58,6 +60,7 @@ public class MinutesScene {
     private final HandMadeRecords records;
     private final ApplicationEventPublisher events;
     private final CouncilCommands councils;
+    private final Commands commands;
 
     MinutesScene(
             Community community,
@@ -69,7 +72,7 @@ public class MinutesScene {
             CastBallot castBallot,
             HandMadeRecords records,
             ApplicationEventPublisher events,
-            CouncilCommands councils) {
+            CouncilCommands councils, Commands commands) {
         this.community = community;
         this.jdbc = jdbc;
         this.openItem = openItem;
@@ -80,6 +83,7 @@ public class MinutesScene {
         this.records = records;
         this.events = events;
         this.councils = councils;
+        this.commands = commands;
     }
 
     /** @param members the first one chairs */
@@ -259,4 +263,12 @@ public class MinutesScene {
     UUID held(Council council) {
         return close(council, session(council, List.of()));
     }
+
+/** The page of approved minutes that wait for this person's signature as secretary. */
+public String awaitingSignatureOf(UUID secretary) {
+Council usual = council();
+UUID minutes = held(new Council(usual.body, secretary, usual.director, usual.members, usual.seats));
+community.run(usual.chair(), () -> commands.run(ApproveMinutes.class, Target.of(minutes)));
+return "/minutes/" + minutes;
+}
 }

@@ -57,7 +57,7 @@ class KeptTablesTest {
             "organisation_uncompared",
             "past_begin",
             "passkey",
-            "password_link",
+            "password_link", "sign_in_link",
             "person",
             "person_account",
             "person_account_role",

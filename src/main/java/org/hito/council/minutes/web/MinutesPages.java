@@ -1,5 +1,8 @@
 package org.hito.council.minutes.web;
 
+import org.hito.platform.StateMoved;
+import org.hito.identity.FreshPassword;
+import org.hito.identity.IdentityChecks;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.Target;
@@ -48,6 +51,8 @@ private final MinutesExtracts extracts;
     private final WrittenVotes votes;
     private final Commands commands;
     private final DraftDesk draft;
+    private final IdentityChecks checks;
+    private final FreshPassword freshPassword;
 
     MinutesPages(
             MinutesList list,
@@ -57,7 +62,7 @@ private final MinutesExtracts extracts;
             DemoProfile demo,
             WrittenVotes votes,
             DraftDesk draft,
-            Commands commands) {
+            Commands commands, IdentityChecks checks, FreshPassword freshPassword) {
         this.list = list;
         this.views = views;
         this.paper = paper; this.extracts = extracts;
@@ -66,6 +71,8 @@ private final MinutesExtracts extracts;
         this.votes = votes;
         this.draft = draft;
         this.commands = commands;
+        this.checks = checks;
+        this.freshPassword = freshPassword;
     }
 
     @GetMapping
@@ -91,7 +98,13 @@ private final MinutesExtracts extracts;
     String minutes(@PathVariable String id, Model model) {
         Minutes minutes = list.visible(Ids.of(id));
         reading.read(minutes.id());
-        model.addAttribute("minutes", views.of(minutes));
+        MinutesView view = views.of(minutes);
+model.addAttribute("minutes", view);
+if (view.may("sign")) {
+model.addAttribute("identityCheck", checks.passedFor(page(minutes.id())).orElse(null));
+model.addAttribute("identityOffers", checks.offers());
+model.addAttribute("hasPassword", freshPassword.exists());
+}
         model.addAttribute("closing", paper.closing(minutes, LocaleContextHolder.getLocale()));
         model.addAttribute("commentsUntil", draft.commentsUntil(minutes).orElse(null));
         model.addAttribute("demo", demo.on());
@@ -133,13 +146,17 @@ return MinutesDownload.of(file);
             return "redirect:" + page(minutes);
         } catch (FieldsRefused refused) {
             return tryAgain(minutes, refused.errors().get(0).message(), statement, flash);
-        } catch (FormInvalid invalid) {
+        } catch (StateMoved moved) {
+if (!moved.messageKey().equals("problem.identity-check-needed")) { throw moved; }
+flash.addFlashAttribute("identityProblem", moved.messageKey());
+return tryAgain(minutes, null, statement, flash);
+} catch (FormInvalid invalid) {
             return tryAgain(minutes, invalid.errors().get(0).message(), statement, flash);
         }
     }
 
     /** Nothing that was typed is lost but the password. */
-    private static String tryAgain(UUID minutes, String error, @Nullable String statement, RedirectAttributes flash) {
+    private static String tryAgain(UUID minutes, @Nullable String error, @Nullable String statement, RedirectAttributes flash) {
         flash.addFlashAttribute("signError", error);
         flash.addFlashAttribute("statement", statement);
         return "redirect:" + page(minutes) + "#sign";

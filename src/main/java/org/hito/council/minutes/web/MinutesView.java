@@ -1,5 +1,6 @@
 package org.hito.council.minutes.web;
 
+import org.hito.identity.IdentityCheck;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.UUID;
@@ -72,7 +73,7 @@ public record MinutesView(
     public record ApprovalView(String by, String byName, OffsetDateTime at, @Nullable UUID round) {}
 
     /** @param person user name */
-    public record SignatureView(SignsAs as, String person, String name, String statement, OffsetDateTime at) {}
+    public record SignatureView(SignsAs as, String person, String name, String statement, OffsetDateTime at, IdentityCheck identityCheck) {}
 
     public boolean may(String act) {
         return PastMoment.read() == null && may.contains(act);

@@ -125,7 +125,7 @@ public class MinutesViews {
                                 username(names, signature.person()),
                                 name(names, signature.person()),
                                 signature.statement(),
-                                calendar.at(signature.at())))
+                                calendar.at(signature.at()), signature.identity()))
                         .toList(),
                 commands.may(context));
     }

@@ -39,7 +39,7 @@ class SecondStepPages {
     ModelAndView show(@RequestParam @Nullable String to, HttpServletRequest request) {
         return sessions.halfIn(request)
                 .map(it -> page(it, to, request))
-                .orElseGet(() -> new ModelAndView("redirect:/sign-in"));
+                .orElseGet(() -> new ModelAndView("redirect:" + OwnPath.leadingTo("/sign-in", to)));
     }
 
     @PostMapping
@@ -51,7 +51,7 @@ class SecondStepPages {
             HttpServletResponse response) {
         Optional<PersonView> known = sessions.halfIn(request);
         if (known.isEmpty()) {
-            return new ModelAndView("redirect:/sign-in");
+            return new ModelAndView("redirect:" + OwnPath.leadingTo("/sign-in", to));
         }
         PersonView person = known.get();
         boolean right = passkeys.has(person.id())

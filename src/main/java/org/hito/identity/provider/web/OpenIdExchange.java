@@ -74,15 +74,16 @@ class OpenIdExchange {
 
     /**
      * @param other whether the provider asks for another account instead of taking the one that is open
+     * @param fresh whether the provider must authenticate the person again
      * @param request to {@link ProviderPages#WAY} with the id of a provider behind it
      */
-    Question ask(String provider, boolean other, HttpServletRequest request) {
-        client(provider);
-        OAuth2AuthorizationRequest asked = questions.resolve(request);
+    Question ask(String provider, boolean other, boolean fresh, HttpServletRequest request) {
+        ClientRegistration client = client(provider);
+OAuth2AuthorizationRequest asked = questions.resolve(request);
         if (asked == null) {
             throw new NotFound("problem.not-found");
         }
-        if (other) {
+        if (fresh) { asked = OAuth2AuthorizationRequest.from(asked).additionalParameters(freshSignIn(client)).build(); } else if (other) {
             asked = OAuth2AuthorizationRequest.from(asked)
                     .additionalParameters(it -> it.put("prompt", "select_account"))
                     .build();
@@ -95,7 +96,14 @@ class OpenIdExchange {
                 new HashMap<>(asked.getAttributes()));
     }
 
-    /**
+    /** Google cannot be made to authenticate again. It can only report when it last did. */
+private static Map<String, Object> freshSignIn(ClientRegistration client) {
+return "https://accounts.google.com".equals(client.getProviderDetails().getIssuerUri())
+? Map.of("prompt", "select_account", "claims", "{\"id_token\":{\"auth_time\":{\"essential\":true}}}")
+: Map.of("prompt", "login", "max_age", "0");
+}
+
+/**
      * @param said the parameters with which the browser came back
      * @throws OAuth2AuthenticationException where anything is not as it has to be
      */

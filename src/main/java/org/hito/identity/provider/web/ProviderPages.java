@@ -1,5 +1,7 @@
 package org.hito.identity.provider.web;
 
+import org.hito.identity.provider.ProviderChecks;
+import org.hito.identity.IdentityChecks;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
@@ -57,6 +59,8 @@ class ProviderPages {
     private final SignIn signIn;
     private final Sessions sessions;
     private final CurrentActor currentActor;
+    private final ProviderChecks providerChecks;
+    private final IdentityChecks checks;
 
     ProviderPages(
             OpenIdExchange exchange,
@@ -66,7 +70,7 @@ class ProviderPages {
             TurnedAway turnedAway,
             SignIn signIn,
             Sessions sessions,
-            CurrentActor currentActor) {
+            CurrentActor currentActor, ProviderChecks providerChecks, IdentityChecks checks) {
         this.exchange = exchange;
         this.joining = joining;
         this.arrivals = arrivals;
@@ -75,10 +79,15 @@ class ProviderPages {
         this.signIn = signIn;
         this.sessions = sessions;
         this.currentActor = currentActor;
+        this.providerChecks = providerChecks;
+        this.checks = checks;
     }
 
-    /** @param joining to whom the account is joined, or null where somebody just signs in */
-    private record Begun(String provider, OpenIdExchange.Question question, String to, @Nullable UUID joining)
+    /**
+     * @param joining to whom the account is joined, or null where somebody just signs in
+     * @param check a signed-in person proves their identity again
+     */
+    private record Begun(String provider, OpenIdExchange.Question question, String to, @Nullable UUID joining, boolean check)
             implements Serializable {
 
         @Serial
@@ -90,7 +99,7 @@ class ProviderPages {
             @PathVariable String provider,
             @RequestParam @Nullable String to,
             @RequestParam @Nullable String join,
-            @RequestParam(defaultValue = "false") boolean other,
+            @RequestParam(defaultValue = "false") boolean other, @RequestParam(defaultValue = "false") boolean fresh,
             HttpServletRequest request) {
         Optional<UUID> person = joining.person(join, request);
         if (join != null && person.isEmpty()) {
@@ -98,16 +107,16 @@ class ProviderPages {
         }
         OpenIdExchange.Question question;
         try {
-            question = exchange.ask(provider, other, request);
+            question = exchange.ask(provider, other, fresh, request);
         } catch (IllegalArgumentException | IllegalStateException away) {
             LOG.warn("{} does not answer: {}", providers.name(provider), away.getMessage());
-            return turnedAway.page("away", provider);
+            return turnedAway.page("away", provider).addObject("to", OwnPath.checked(to));
         }
         HttpSession session = request.getSession();
         if (session.isNew()) {
             session.setMaxInactiveInterval((int) PATIENCE.toSeconds());
         }
-        session.setAttribute(BEGUN, new Begun(provider, question, OwnPath.checked(to), person.orElse(null)));
+        session.setAttribute(BEGUN, new Begun(provider, question, OwnPath.checked(to), person.orElse(null), fresh && currentActor.get().person() != null));
         return elsewhere(question.address());
     }
 
@@ -130,9 +139,10 @@ class ProviderPages {
         try {
             account = exchange.prove(provider, begun.question, said);
         } catch (OAuth2AuthenticationException refused) {
-            return refused(provider, refused, request);
+            return refused(provider, refused, request).addObject("to", begun.to);
         }
-        return begun.joining == null
+        if (begun.check) { return check(account, begun.to, redirect); }
+return begun.joining == null
                 ? enter(account, begun.to, request, response)
                 : join(begun.joining, account, request, response, redirect);
     }
@@ -149,16 +159,21 @@ class ProviderPages {
             ProvenAccount account, String to, HttpServletRequest request, HttpServletResponse response) {
         Optional<PersonView> person = arrivals.of(account);
         if (person.isEmpty()) {
-            return turnedAway.newcomer(account);
+            return turnedAway.newcomer(account).addObject("to", to);
         }
         if (!person.get().enabled()) {
-            return turnedAway.page("closed", account.provider());
+            return turnedAway.page("closed", account.provider()).addObject("to", to);
         }
         begin(person.get(), account.provider(), request, response);
-        return new ModelAndView("redirect:" + to);
+        return new ModelAndView("redirect:" + sessions.next(to, request));
     }
 
-    private ModelAndView join(
+    private ModelAndView check(ProvenAccount account, String to, RedirectAttributes redirect) {
+providerChecks.problem(currentActor.person(), account).ifPresentOrElse(problem -> redirect.addFlashAttribute("identityProblem", problem), () -> checks.pass(to, providerChecks.check(account.provider())));
+return new ModelAndView("redirect:" + to);
+}
+
+private ModelAndView join(
             UUID id,
             ProvenAccount account,
             HttpServletRequest request,

@@ -1,0 +1,17 @@
+package org.hito.identity;
+
+import java.io.Serializable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a signed-in person has just proved their identity again, before a binding action.
+ *
+ * @param provider its display name, or null for the other methods
+ */
+public record IdentityCheck(CheckMethod method, @Nullable String provider) implements Serializable {
+
+    public static final IdentityCheck PASSWORD = new IdentityCheck(CheckMethod.PASSWORD, null);
+    public static final IdentityCheck PASSKEY = new IdentityCheck(CheckMethod.PASSKEY, null);
+
+    public enum CheckMethod { PASSWORD, PASSKEY, PROVIDER }
+}

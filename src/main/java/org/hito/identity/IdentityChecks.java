@@ -1,0 +1,71 @@
+package org.hito.identity;
+
+import jakarta.servlet.http.HttpSession;
+import java.io.Serializable;
+import java.net.URI;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.NotAllowed;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
+
+/** Remembers in the browser session that a person has proved their identity again. That holds for one action on one page, for five minutes. */
+@Component
+public class IdentityChecks {
+
+    public static final Duration LIFETIME = Duration.ofMinutes(5);
+
+    private static final String PASSED = IdentityChecks.class.getName();
+
+    private final ObjectProvider<IdentityCheckSource> sources;
+    private final CurrentActor actor;
+    private final Clock clock;
+
+    IdentityChecks(ObjectProvider<IdentityCheckSource> sources, CurrentActor actor, Clock clock) {
+        this.sources = sources;
+        this.actor = actor;
+        this.clock = clock;
+    }
+
+    private record Passed(UUID person, String page, IdentityCheck check, Instant at) implements Serializable {}
+
+    /** The checks that the current user can pass in this browser. */
+    public List<IdentityCheckSource.Offer> offers() {
+        return session().stream()
+                .map(it -> Instant.ofEpochMilli(it.getCreationTime()))
+                .flatMap(signedInAt -> sources.stream().flatMap(it -> it.offers(actor.person(), signedInAt).stream()))
+                .toList();
+    }
+
+    public boolean isOffered(IdentityCheck check) { return offers().stream().anyMatch(it -> it.check().equals(check)); }
+
+    /** The caller has verified the credential. A fragment in the page's address is ignored. */
+    public void pass(String page, IdentityCheck check) {
+        if (!isOffered(check)) { throw new NotAllowed("problem.identity-check-unavailable"); }
+        session().orElseThrow().setAttribute(PASSED, new Passed(actor.person(), URI.create(page).getPath(), check, clock.instant()));
+    }
+
+    public Optional<IdentityCheck> passedFor(String page) {
+        return session()
+                .map(it -> (Passed) it.getAttribute(PASSED))
+                .filter(it -> it.person().equals(actor.person()) && it.page().equals(page) && clock.instant().isBefore(it.at().plus(LIFETIME)))
+                .map(Passed::check);
+    }
+
+    public void consume() {
+        session().ifPresent(it -> it.removeAttribute(PASSED));
+    }
+
+    private static Optional<HttpSession> session() {
+        return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes attributes
+                ? Optional.ofNullable(attributes.getRequest().getSession(false))
+                : Optional.empty();
+    }
+}

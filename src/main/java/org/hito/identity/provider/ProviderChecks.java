@@ -1,0 +1,56 @@
+package org.hito.identity.provider;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.identity.IdentityCheck;
+import org.hito.identity.IdentityCheckSource;
+import org.hito.identity.IdentityChecks;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Lets people prove their identity again by a fresh sign-in at the provider of a linked account. */
+@Component
+public class ProviderChecks implements IdentityCheckSource {
+
+    private final JoinedAccounts accounts;
+    private final Providers providers;
+
+    ProviderChecks(JoinedAccounts accounts, Providers providers) {
+        this.accounts = accounts;
+        this.providers = providers;
+    }
+
+    @Override
+    public List<Offer> offers(UUID person, Instant signedInAt) {
+        List<JoinedAccounts.Joined> linked = providers.names().isEmpty() ? List.of() : accounts.of(person);
+        return linked.stream()
+                .map(JoinedAccounts.Joined::provider)
+                .distinct()
+                .filter(providers.names()::containsKey)
+                .filter(provider -> linked.stream().noneMatch(it -> it.provider().equals(provider) && it.joinedAt().isAfter(signedInAt)))
+                .map(it -> new Offer(check(it), "/sign-in/with/" + it + "?fresh=true"))
+                .toList();
+    }
+
+    public IdentityCheck check(String provider) {
+        return new IdentityCheck(IdentityCheck.CheckMethod.PROVIDER, providers.name(provider));
+    }
+
+    /** The message key that says why this sign-in does not prove the person's identity, or empty if it does. */
+    @Transactional
+    public Optional<String> problem(UUID person, ProvenAccount account) {
+        if (accounts.of(account).filter(it -> it.person().equals(person)).isEmpty()) {
+            return Optional.of("identity.check.other-account");
+        }
+        return isFresh(account) ? Optional.empty() : Optional.of("identity.check.not-fresh");
+    }
+
+    /** Both times come from the provider's clock. A token without the time of authentication proves nothing. */
+    private static boolean isFresh(ProvenAccount account) {
+        return account.claims().get("auth_time") instanceof Instant authenticated
+                && account.claims().get("iat") instanceof Instant issued
+                && authenticated.plus(IdentityChecks.LIFETIME).isAfter(issued);
+    }
+}

@@ -1,0 +1,194 @@
+package org.hito.notification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors.csrf;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.patch;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
+
+import jakarta.servlet.http.Cookie;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.hito.identity.ForgottenPassword;
+import org.hito.platform.MovableClock;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.hito.testing.Community;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+
+/** The one-time sign-in link and the password reset, from the request to the page that was asked for. */
+@HitoTest
+@Import(TestDoor.class)
+class SignInByMailTest {
+
+    private static final String PAGE = "/decisions?q=sede&after=1";
+    private static final Pattern LINK = Pattern.compile("/(?:sign-in/link|new-password)\\?token=([\\w-]+)&to=(\\S+)");
+
+    @Autowired MockMvc mvc;
+    @Autowired As as;
+    @Autowired Community community;
+    @Autowired TestDoor door;
+    @Autowired MailRounds rounds;
+    @Autowired ForgottenPassword forgotten;
+    @Autowired JdbcClient jdbc;
+    @Autowired MovableClock clock;
+
+    private UUID member;
+
+    @BeforeEach
+    void switchOn() {
+        set("SIGN_IN_LINKS", "ON");
+        member = account(null);
+    }
+
+    @AfterEach
+    void restoreSettings() {
+        set("SIGN_IN_LINKS", "OFF");
+        set("PASSKEYS", "OFFERED");
+    }
+
+    @Test
+    void a_link_survives_a_scanner_works_once_and_returns_to_the_page() throws Exception {
+        Cookie browser = request(member);
+        Matcher link = link(member);
+
+        assertThat(send(get(URI.create(link.group()))).getStatus()).isEqualTo(404);
+        assertThat(send(get(URI.create(link.group())).cookie(browser)).getContentAsString()).contains("Ingresar como");
+        MockHttpServletResponse signedIn = confirm(link, browser);
+
+        assertThat(signedIn.getRedirectedUrl()).isEqualTo(PAGE);
+        assertThat(send(get("/me").cookie(signedIn.getCookie("SESSION"))).getContentAsString()).contains(member.toString());
+        assertThat(confirm(link, browser).getStatus()).isEqualTo(404);
+    }
+
+    @Test
+    void another_browser_can_neither_use_a_link_nor_use_it_up() throws Exception {
+        Cookie browser = request(member);
+        Matcher link = link(member);
+
+        assertThat(confirm(link, request(account(null))).getStatus()).isEqualTo(404);
+        assertThat(confirm(link, browser).getRedirectedUrl()).isEqualTo(PAGE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"expired", "switched off", "{\"enabled\":false}", "{\"roles\":[\"AUDITOR\"]}", "{\"email\":\"new@camara.example\"}"})
+    void a_link_stops_working(String change) throws Exception {
+        Cookie browser = request(member);
+        Matcher link = link(member);
+        switch (change) {
+            case "expired" -> clock.advance(Duration.ofMinutes(16));
+            case "switched off" -> set("SIGN_IN_LINKS", "OFF");
+            default -> administer(patch("/api/people/" + member), change);
+        }
+
+        assertThat(confirm(link, browser).getStatus()).isEqualTo(404);
+    }
+
+    @Test
+    void administrators_auditors_and_provider_only_accounts_get_the_same_answer_and_no_link() throws Exception {
+        jdbc.sql("UPDATE person SET password_hash = NULL WHERE id = ?").param(member).update();
+
+        for (UUID person : List.of(member, account("ADMINISTRATOR"), account("AUDITOR"), UUID.randomUUID())) {
+            assertThat(request(person)).isNotNull();
+            assertThat(mails(person)).noneMatch(LINK.asPredicate());
+        }
+    }
+
+    @Test
+    void a_link_does_not_replace_a_required_passkey() throws Exception {
+        set("PASSKEYS", "DEMANDED");
+        UUID secretary = account("SECRETARY");
+        Cookie browser = request(secretary);
+
+        MockHttpServletResponse refused = confirm(link(secretary), browser);
+
+        assertThat(refused.getStatus()).isEqualTo(403);
+        assertThat(refused.getCookie("SESSION")).isNull();
+    }
+
+    @Test
+    void a_password_reset_signs_in_and_returns_to_the_page() throws Exception {
+        assertThat(send(get("/sign-in").param("to", "/decisions")).getContentAsString()).contains("/forgotten-password?to=%2Fdecisions");
+        forgotten.ask(address(member), PAGE, member.toString()).join();
+
+        MockHttpServletResponse signedIn = send(form("/new-password", link(member)).param("password", "otra puerta abierta"));
+
+        assertThat(signedIn.getRedirectedUrl()).isEqualTo(PAGE);
+        assertThat(send(get("/me").cookie(signedIn.getCookie("SESSION"))).getStatus()).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"http://localhost/councils, /sign-in?to=%2Fcouncils", "http://localhost.example/x, /sign-in", "http://localhost//example.org, /sign-in"})
+    void a_form_sent_after_the_session_expired_returns_to_its_page_on_this_site_only(String referrer, String signIn) throws Exception {
+        MockHttpServletRequestBuilder ballot = post("/rounds/" + member + "/ballot").with(csrf()).header("Referer", referrer);
+
+        assertThat(send(ballot).getRedirectedUrl()).isEqualTo(signIn);
+    }
+
+    private UUID account(String role) {
+        UUID person = community.person("member", role);
+        jdbc.sql("UPDATE person SET email = ?, password_hash = 'unused' WHERE id = ?").params(address(person), person).update();
+        return person;
+    }
+
+    private static String address(UUID person) {
+        return person + "@camara.example";
+    }
+
+    private Cookie request(UUID person) throws Exception {
+        MockHttpServletResponse sent = send(post("/sign-in/link").with(csrf()).remoteAddress(person.toString()).param("username", address(person)).param("to", PAGE));
+        assertThat(sent.getRedirectedUrl()).startsWith("/sign-in/link?sent=true");
+        assertThat(ForkJoinPool.commonPool().awaitQuiescence(1, TimeUnit.MINUTES)).isTrue();
+        return sent.getCookie("sign_in_browser");
+    }
+
+    private List<String> mails(UUID person) {
+        rounds.round();
+        return door.to(person).stream().map(Mail::plain).toList();
+    }
+
+    private Matcher link(UUID person) {
+        return mails(person).stream().map(LINK::matcher).filter(Matcher::find).findFirst().orElseThrow();
+    }
+
+    private MockHttpServletResponse confirm(Matcher link, Cookie browser) throws Exception {
+        return send(form("/sign-in/link/confirm", link).cookie(browser));
+    }
+
+    private static MockHttpServletRequestBuilder form(String path, Matcher link) {
+        return post(path).with(csrf()).param("token", link.group(1)).param("to", URLDecoder.decode(link.group(2), StandardCharsets.UTF_8));
+    }
+
+    private MockHttpServletResponse send(MockHttpServletRequestBuilder request) throws Exception {
+        return mvc.perform(request.accept("text/html")).andReturn().getResponse();
+    }
+
+    private void set(String setting, String value) {
+        administer(put("/api/community/" + setting), "{\"value\":\"" + value + "\"}");
+    }
+
+    private void administer(MockHttpServletRequestBuilder request, String json) {
+        Answer.of(mvc, 200, request.contentType("application/json").content(json).with(as.person("admin")));
+    }
+}
