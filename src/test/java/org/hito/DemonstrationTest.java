@@ -8,6 +8,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.assertj.core.api.InstanceOfAssertFactories;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.text.PDFTextStripper;
 import org.hito.council.minutes.Paper;
 import org.hito.journey.ApiClient;
 import org.hito.testing.As;
@@ -75,6 +78,9 @@ assertThat(Paper.pages(pdf)).isBetween(2, 3);
 
         assertThat(Paper.flat(Paper.text(client.bytes("director", "/api/minutes/" + minutes + "/pdf?lang=es"))))
                 .contains("Recomendaciones", "Presentar los indicadores por tamaño de empresa.");
+        try (PDDocument pack = Loader.loadPDF(client.bytes("advisor3", "/api/sessions/" + sessions.at("/0/id").asString() + "/pack.pdf"))) {
+            assertThat(Paper.flat(new PDFTextStripper().getText(pack))).contains("Exportar juntos a Centroamérica", "Exportaciones");
+        }
     }
 
     @Test

@@ -51,12 +51,15 @@ public class ReadDocument {
         return document;
     }
 
+    /** The stored content with the hash that the audit log recorded for it. */
+    public FileDownload download(DocumentView document) {
+        return new FileDownload(document.name(), document.mediaType(), sealed.recordedHash(document), stored(document.id()));
+    }
+
     /** Streams what was uploaded; {@link FileChanged} if the stored content no longer matches the audit log. */
     public void send(DocumentView document, HttpServletResponse response) throws IOException {
         try {
-            new FileDownload(
-                            document.name(), document.mediaType(), sealed.recordedHash(document), stored(document.id()))
-                    .send(response);
+            download(document).send(response);
         } catch (FileChanged changed) {
             sealed.tellChanged(document);
             throw changed;

@@ -52,7 +52,7 @@ class Letters {
     record Letter(String subject, String plain, String html, @Nullable String calendar) {}
 
     /** One thing told in a letter, as the template shows it. */
-    record Part(String title, String lead, List<Fact> facts, String action, String link) {}
+    record Part(String title, String lead, List<Fact> facts, String action, String link, News.@Nullable Agenda agenda) {}
 
     record Fact(String label, String value) {}
 
@@ -201,8 +201,17 @@ class Letters {
             lines.add("");
             part.facts.forEach(it -> lines.add(it.label + ": " + it.value));
             lines.add("");
+            News.Agenda agenda = part.agenda;
+            if (agenda != null) {
+                lines.add(text("notification.fact.agenda") + ":");
+                lines.addAll(agenda.points());
+                lines.add("");
+            }
             lines.add(part.action + ":");
             lines.add(part.link);
+            if (agenda != null) {
+                lines.addAll(List.of("", text("pack.download") + ":", agenda.pack()));
+            }
             lines.add("");
         }
         lines.add("-- ");
@@ -221,12 +230,14 @@ class Letters {
                 facts.add(new Fact(label, it.getValue()));
             }
         });
+        News.Agenda agenda = news.agenda();
         return new Part(
                 oneLine(phrases.say(news.words() + ".subject", news.facts())),
                 phrases.say(news.words() + ".lead", news.facts()),
                 facts,
                 phrases.say(news.words() + ".action", news.facts()),
-                settings.publicUrl() + news.path());
+                settings.publicUrl() + news.path(),
+                agenda == null ? null : new News.Agenda(agenda.points(), settings.publicUrl() + agenda.pack()));
     }
 
     private String text(String key, Object... args) {

@@ -1,6 +1,7 @@
 package org.hito.notification;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -14,8 +15,16 @@ import org.jspecify.annotations.Nullable;
  * @param facts placeholders of the texts; shown below them where {@code notification.fact.<name>} has a text
  * @param path the thing itself
  * @param calendar what calendars take in with it, or null
+ * @param agenda set for an invitation to a session
  */
-record News(Set<UUID> readers, String words, Map<String, String> facts, String path, @Nullable CalendarEntry calendar) {
+record News(Set<UUID> readers, String words, Map<String, String> facts, String path, @Nullable CalendarEntry calendar, @Nullable Agenda agenda) {
+
+    /** @param pack the path of the meeting pack */
+    record Agenda(List<String> points, String pack) {}
+
+    News(Set<UUID> readers, String words, Map<String, String> facts, String path, @Nullable CalendarEntry calendar) {
+        this(readers, words, facts, path, calendar, null);
+    }
 
     static News of(Set<UUID> readers, String words, String path) {
         return new News(readers, words, Map.of(), path, null);
@@ -27,10 +36,14 @@ record News(Set<UUID> readers, String words, Map<String, String> facts, String p
         }
         Map<String, String> more = new LinkedHashMap<>(facts);
         more.put(fact, value);
-        return new News(readers, words, more, path, calendar);
+        return new News(readers, words, more, path, calendar, agenda);
     }
 
     News with(CalendarEntry entry) {
-        return new News(readers, words, facts, path, entry);
+        return new News(readers, words, facts, path, entry, agenda);
+    }
+
+    News with(Agenda points) {
+        return new News(readers, words, facts, path, calendar, points);
     }
 }

@@ -2,6 +2,7 @@ package org.hito.notification;
 
 import java.time.Clock;
 import java.util.stream.Collectors;
+import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.council.session.AgendaStatus;
 import org.hito.council.session.Session;
@@ -58,5 +59,10 @@ public class SessionCalendar {
                 .filter(it -> session.status() != SessionStatus.CONVENED || it.status() != AgendaStatus.LEFT_OUT)
                 .map(it -> it.place() + ". " + it.title())
                 .collect(Collectors.joining("\n"));
+    }
+
+    /** Opens the ballot if the reader's vote is awaited, and the session otherwise. */
+    public static String invitationPath(UUID session) {
+        return "/sessions/" + session + "?vote=true";
     }
 }

@@ -120,16 +120,16 @@ class SessionConvenedKind implements NoticeKind {
         }
         Body body = bodies.get(session.body());
         boolean cancelled = session.status() == SessionStatus.CANCELLED;
-        return Optional.of(News.of(
+        News news = News.of(
                         members(session, body),
                         text(cancelled, occasion.facts().keySet()),
-                        SessionCalendar.path(session))
+                        SessionCalendar.invitationPath(session.id()))
                 .with("body", body.name())
                 .with("when", moments.moment(session.planned()))
                 .with("before", before(occasion))
                 .with("place", session.place())
-                .with("agenda", String.join("; ", titles(session)))
-                .with(calendar.entry(session)));
+                .with(calendar.entry(session));
+        return Optional.of(cancelled ? news : news.with(new News.Agenda(titles(session), SessionCalendar.path(session) + "/pack.pdf")));
     }
 
     private static String text(boolean cancelled, Set<String> facts) {

@@ -89,9 +89,13 @@ class SessionPages {
     }
 
     @GetMapping
-    String session(@PathVariable String id, Model model) {
+    String session(@PathVariable String id, @RequestParam(defaultValue = "false") boolean vote, Model model) {
         Session session = seen(id);
         SessionView meeting = views.of(session);
+        SessionView.PointView open = meeting.now();
+        if (vote && open != null && open.may("vote") && !open.voted()) {
+            return "redirect:/rounds/" + open.round();
+        }
         model.addAttribute("meeting", meeting);
         model.addAttribute("advisory", bodies.get(session.body()).advisory());
         if (meeting.may("add")) {

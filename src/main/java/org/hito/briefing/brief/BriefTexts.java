@@ -1,0 +1,59 @@
+package org.hito.briefing.brief;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import org.hito.platform.web.Amounts;
+import org.hito.platform.web.Moments;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Messages, dates and amounts in the reader's language. */
+@Component
+public class BriefTexts {
+
+    private final MessageSource messages;
+    private final Moments moments;
+    private final Amounts amounts;
+
+    BriefTexts(MessageSource messages, Moments moments, Amounts amounts) {
+        this.messages = messages;
+        this.moments = moments;
+        this.amounts = amounts;
+    }
+
+    public String get(String key, Object... arguments) {
+        return messages.getMessage(key, arguments, LocaleContextHolder.getLocale());
+    }
+
+    public String day(LocalDate day) {
+        return moments.day(day);
+    }
+
+    public String number(@Nullable BigDecimal value) {
+        return value == null ? "" : amounts.of(value);
+    }
+
+    String money(BigDecimal amount, String currency) {
+        return amounts.of(amount, currency);
+    }
+
+    String pesos(@Nullable BigDecimal amount) {
+        return amount == null ? "" : money(amount, "COP");
+    }
+
+    /** A value with its label, or an empty string if there is no value. */
+    String labelled(String key, @Nullable String value) {
+        return value == null || value.isEmpty() ? "" : get(key) + ": " + value;
+    }
+
+    /** Cuts a long text at a word boundary and marks the cut. */
+    public static String shorten(String text, int length) {
+        if (text.length() <= length) {
+            return text;
+        }
+        int space = text.lastIndexOf(' ', length);
+        return text.substring(0, space > 0 ? space : length) + " […]";
+    }
+}

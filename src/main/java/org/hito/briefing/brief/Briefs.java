@@ -1,0 +1,149 @@
+package org.hito.briefing.brief;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.briefing.brief.Brief.Line;
+import org.hito.briefing.brief.Brief.Section;
+import org.hito.briefing.brief.SubmissionReader.Facts;
+import org.hito.briefing.brief.SubmissionReader.Previous;
+import org.hito.council.advisory.Consultations;
+import org.hito.council.advisory.Opinion;
+import org.hito.council.advisory.OpinionRequest;
+import org.hito.council.item.Item;
+import org.hito.council.item.ItemKind;
+import org.hito.council.round.RoundList;
+import org.hito.dashboard.status.Health;
+import org.hito.dashboard.status.InitiativeHealth;
+import org.springframework.stereotype.Component;
+import tools.jackson.core.JacksonException;
+
+/** Composes the brief of an item for the current user. The page of a vote uses it as {@code @briefs}. */
+@Component("briefs")
+public class Briefs {
+
+    private static final int MAX_LINES = 3;
+    private static final int MAX_LINE_LENGTH = 200;
+
+    private final List<SubmissionReader> readers;
+    private final RoundList rounds;
+    private final InitiativeHealth health;
+    private final Consultations consultations;
+    private final PreviousDecision previousDecision;
+    private final BriefTexts texts;
+
+    Briefs(List<SubmissionReader> readers, RoundList rounds, InitiativeHealth health, Consultations consultations, PreviousDecision previousDecision, BriefTexts texts) {
+        this.readers = readers;
+        this.rounds = rounds;
+        this.health = health;
+        this.consultations = consultations;
+        this.previousDecision = previousDecision;
+        this.texts = texts;
+    }
+
+    /** The caller has checked that the user sees the item and is not recused from it. */
+    public Brief of(UUID itemId) {
+        Item item = rounds.item(itemId);
+        UUID initiative = item.initiative();
+        if (initiative == null) {
+            return new Brief(List.of(), filled(previousDecision.of(item, null)), null);
+        }
+        Optional<Facts> facts = facts(item, initiative);
+        Optional<Health> status = Optional.ofNullable(health.of(List.of(initiative)).get(initiative));
+        List<Line> amounts = new ArrayList<>(facts.map(Facts::amounts).orElse(List.of()));
+        if (item.kind() != ItemKind.PROJECT) {
+            status.ifPresent(it -> it.money().forEach(money -> amounts.add(funds(money))));
+        }
+        List<Section> summary = List.of(
+                section("brief.amounts", amounts),
+                section("brief.risks", facts.map(this::risks).orElse(List.of())),
+                section("brief.opinion", facts.map(it -> opinion(initiative, it)).orElse(List.of())),
+                section("brief.status", status.map(this::status).orElse(List.of())));
+        Previous previous = facts.map(Facts::previous).orElse(null);
+        return new Brief(filled(summary), filled(previousDecision.of(item, previous)), previous == null ? null : previous.changes());
+    }
+
+    private Optional<Facts> facts(Item item, UUID initiative) {
+        try {
+            return readers.stream()
+                    .filter(it -> it.kind() == item.kind())
+                    .findFirst()
+                    .flatMap(reader -> IfPermitted.read(() -> reader.read(item, initiative)))
+                    .flatMap(Function.identity());
+        } catch (JacksonException corrupted) {
+            // The tamper comparison reports a corrupted document. The page of the vote must still open.
+            return Optional.empty();
+        }
+    }
+
+    private Line funds(Health.Money money) {
+        return Line.of(
+                texts.get("health.money.operating", money.currency()),
+                texts.get(
+                        money.needed() == null ? "brief.funds" : "brief.funds.needed",
+                        texts.number(money.pledged()),
+                        texts.number(money.received()),
+                        texts.number(money.needed()),
+                        texts.number(money.gap())));
+    }
+
+    private List<Line> risks(Facts facts) {
+        return facts.risks().isEmpty() ? List.of(Line.of(texts.get("brief.risks.none"))) : facts.risks();
+    }
+
+    private List<Line> opinion(UUID initiative, Facts facts) {
+        return consultations.in(initiative).stream()
+                .filter(facts.consultation().and(it -> !it.open()))
+                .max(Comparator.comparing(OpinionRequest::askedAt))
+                .map(this::opinion)
+                .orElseGet(() -> List.of(Line.of(texts.get("brief.opinion.none"))));
+    }
+
+    /** The count, then the objections, then the remarks. */
+    private List<Line> opinion(OpinionRequest request) {
+        List<String> counts = new ArrayList<>();
+        List<Line> lines = new ArrayList<>();
+        for (Opinion opinion : Opinion.values()) {
+            List<Line> given = request.advisers().stream()
+                    .flatMap(adviser -> Stream.ofNullable(adviser.given())
+                            .filter(it -> it.opinion() == opinion)
+                            .map(it -> Line.of(adviser.institution(), it.grounds())))
+                    .toList();
+            if (!given.isEmpty()) {
+                counts.add(texts.get("Opinion." + opinion) + ": " + given.size() + ".");
+            }
+            if (opinion != Opinion.FAVOURABLE) {
+                lines.addAll(0, given);
+            }
+        }
+        lines.add(0, Line.of(texts.get("brief.opinion.count", request.given(), request.advisers().size(), String.join(" ", counts))));
+        return lines;
+    }
+
+    private List<Line> status(Health status) {
+        String dimensions = status.dimensions().stream()
+                .filter(it -> it.level().needsAttention())
+                .map(it -> texts.get("health.dimension." + it.name()) + " (" + texts.get("health.level." + it.level()).toLowerCase(Locale.ROOT) + ")")
+                .collect(Collectors.joining(", "));
+        Line overall = Line.of(texts.get("health.level." + status.overall()), dimensions.isEmpty() ? texts.get("brief.status.clear") : dimensions);
+        return Stream.concat(Stream.of(overall), status.reasons().stream().map(it -> Line.of(it.text()))).toList();
+    }
+
+    private Section section(String key, List<Line> lines) {
+        Stream<Line> shown = lines.stream()
+                .limit(MAX_LINES)
+                .map(it -> new Line(it.label(), BriefTexts.shorten(it.text(), MAX_LINE_LENGTH), BriefTexts.shorten(it.note(), MAX_LINE_LENGTH)));
+        Stream<Line> rest = lines.size() > MAX_LINES ? Stream.of(Line.of(texts.get("brief.more", lines.size() - MAX_LINES))) : Stream.empty();
+        return new Section(texts.get(key), Stream.concat(shown, rest).toList());
+    }
+
+    private static List<Section> filled(List<Section> sections) {
+        return sections.stream().filter(it -> !it.lines().isEmpty()).toList();
+    }
+}

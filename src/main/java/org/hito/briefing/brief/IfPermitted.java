@@ -1,0 +1,21 @@
+package org.hito.briefing.brief;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.NotFound;
+
+/** Applies another module's read rule to one part of a brief or pack, without rejecting the whole request. */
+public final class IfPermitted {
+
+    private IfPermitted() {}
+
+    /** Empty if the current user may not read it. Call it outside a transaction, which a rejection would roll back. */
+    public static <T> Optional<T> read(Supplier<T> guarded) {
+        try {
+            return Optional.of(guarded.get());
+        } catch (NotFound | NotAllowed rejected) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package org.hito.briefing.brief;
+
+import java.math.BigDecimal;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.briefing.brief.Brief.Line;
+import org.hito.council.item.Item;
+import org.hito.council.item.ItemKind;
+import org.hito.council.round.RoundAccess;
+import org.hito.operation.plan.YearAction;
+import org.hito.operation.year.VisibleYears;
+import org.hito.operation.year.YearPaper;
+import org.hito.operation.year.YearView;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Reads an annual plan or report. Its risks are the weak sustainability factors and the unfinished actions of a report. */
+@Component
+class YearReader implements SubmissionReader {
+
+    private final VisibleYears years;
+    private final RoundAccess rounds;
+    private final JsonMapper json;
+    private final BriefTexts texts;
+
+    YearReader(VisibleYears years, RoundAccess rounds, JsonMapper json, BriefTexts texts) {
+        this.years = years;
+        this.rounds = rounds;
+        this.json = json;
+        this.texts = texts;
+    }
+
+    @Override
+    public ItemKind kind() {
+        return ItemKind.YEAR;
+    }
+
+    @Override
+    public Optional<Facts> read(Item item, UUID initiative) {
+        return years.of(initiative).stream()
+                .filter(year -> item.papers().stream().anyMatch(it -> it.href().contains("/years/" + year.number() + "/")))
+                .findFirst()
+                .map(years::papers)
+                .flatMap(all -> all.stream().filter(it -> item.id().equals(it.item())).findFirst().map(it -> facts(it, all)));
+    }
+
+    private Facts facts(YearPaper paper, List<YearPaper> all) {
+        YearView year = view(paper);
+        List<YearPaper> sameKind = all.stream().filter(it -> it.kind() == paper.kind()).toList();
+        Previous previous = sameKind.stream()
+                .filter(it -> it.item() != null && it.number() < paper.number())
+                .max(Comparator.comparingInt(YearPaper::number))
+                .map(it -> new Previous(Objects.requireNonNull(it.item()), values(year).changesSince(values(view(it))), List.of()))
+                .filter(it -> rounds.papersOpen(it.item()))
+                .orElse(null);
+        List<Line> cost = year.actions().stream()
+                .flatMap(it -> Stream.ofNullable(it.money()))
+                .reduce(BigDecimal::add)
+                .map(it -> List.of(Line.of(texts.get("brief.plan-cost"), texts.pesos(it))))
+                .orElse(List.of());
+        return new Facts(cost, risks(year, paper.kind()), request -> sameKind.stream().anyMatch(it -> request.id().equals(it.request())), previous);
+    }
+
+    private List<Line> risks(YearView year, YearPaper.Kind kind) {
+        return Stream.concat(
+                        year.factors().stream()
+                                .filter(it -> it.rating().equals("POOR"))
+                                .map(it -> Line.of(texts.get("operation.factor." + it.factor()), it.evidence())),
+                        year.actions().stream()
+                                .filter(it -> kind == YearPaper.Kind.REPORT && !it.done())
+                                .map(it -> Line.of(texts.get("brief.unfinished", it.progress()), it.name())))
+                .toList();
+    }
+
+    private LabelledValues values(YearView year) {
+        LabelledValues values = new LabelledValues();
+        values.add(texts.get("project.objective"), year.goal());
+        values.add(texts.get("operation.summary"), year.summary());
+        year.actions().forEach(it -> values.addRow(
+                texts.get("operation.action"),
+                it.name(),
+                texts.get("StrategicAxis." + it.axis()),
+                it.deliverable(),
+                it.owner(),
+                texts.get("operation.from-to", texts.day(it.start()), texts.day(it.end())),
+                texts.pesos(it.money()),
+                texts.labelled("project.indicator", it.indicator()),
+                texts.labelled("project.baseline", texts.number(it.baseline())),
+                texts.labelled("brief.field.after", year.awaited(it).stream().map(YearAction::name).collect(Collectors.joining("; "))),
+                texts.labelled("operation.progress", it.progress() + " %"),
+                Objects.toString(it.note(), "")));
+        year.quarters().forEach(it -> values.add(texts.get("operation.quarter." + it.quarter()), it.summary()));
+        year.factors().forEach(it -> values.addRow(texts.get("operation.factors"), texts.get("operation.factor." + it.factor()), texts.get("operation.rating." + it.rating()), it.evidence()));
+        YearView.Evaluation evaluation = year.evaluation();
+        if (evaluation != null) {
+            values.add(texts.get("brief.field.achieved"), texts.get("operation.achieved." + evaluation.achieved()));
+            values.add(texts.get("health.dimension.RESULTS"), evaluation.results());
+            values.add(texts.get("project.report.lessons"), evaluation.lessons());
+        }
+        return values;
+    }
+
+    private YearView view(YearPaper paper) {
+        return json.readValue(paper.content(), YearView.class);
+    }
+}

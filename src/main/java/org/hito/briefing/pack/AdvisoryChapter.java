@@ -1,0 +1,42 @@
+package org.hito.briefing.pack;
+
+import java.util.List;
+import java.util.Optional;
+import org.hito.council.body.Body;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.Initiatives;
+import org.hito.operation.year.RunningYear;
+import org.hito.operation.year.RunningYears;
+import org.hito.operation.year.VisibleYears;
+import org.hito.results.reading.ReadIndicator;
+import org.hito.results.reading.ReadIndicators;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** The running year's plan and the indicators, which an advisory council follows at every session. */
+@Component
+class AdvisoryChapter {
+
+    public record View(@Nullable RunningYear running, List<ReadIndicator> indicators) {}
+
+    private final Initiatives initiatives;
+    private final InitiativeAccess access;
+    private final VisibleYears visibleYears;
+    private final RunningYears years;
+    private final ReadIndicators indicators;
+
+    AdvisoryChapter(Initiatives initiatives, InitiativeAccess access, VisibleYears visibleYears, RunningYears years, ReadIndicators indicators) {
+        this.initiatives = initiatives;
+        this.access = access;
+        this.visibleYears = visibleYears;
+        this.years = years;
+        this.indicators = indicators;
+    }
+
+    /** Empty for other bodies, and for a former adviser, who still sees the session but not the initiative. */
+    Optional<View> of(Body body) {
+        return Optional.ofNullable(body.initiative())
+                .filter(id -> body.advisory() && access.seesMoreThanName(initiatives.get(id)) && visibleYears.areReadable(id))
+                .map(id -> new View(years.of(List.of(id)).get(id), indicators.latest(List.of(id)).getOrDefault(id, List.of())));
+    }
+}

@@ -1,0 +1,29 @@
+package org.hito.briefing.pack;
+
+import org.jspecify.annotations.Nullable;
+
+/** A document of an agenda point. Either it is included as {@code part}, or {@code omission} says why it is only linked. */
+public record PackDocument(String name, String path, @Nullable PdfPart part, @Nullable Omission omission) {
+
+    public enum Omission {
+        NOT_PDF,
+        ENCRYPTED,
+        UNREADABLE,
+        TOO_LARGE,
+        CHANGED,
+        RESTRICTED,
+        ONLINE
+    }
+
+    static PackDocument included(PdfPart part, String path) {
+        return new PackDocument(part.title(), path, part, null);
+    }
+
+    static PackDocument linked(String name, String path, Omission why) {
+        return new PackDocument(name, path, null, why);
+    }
+
+    public int pages() {
+        return part == null ? 0 : part.pages();
+    }
+}

@@ -1,0 +1,39 @@
+package org.hito.briefing.pack;
+
+import java.util.Locale;
+import java.util.Map;
+import org.hito.council.session.Session;
+import org.hito.notification.NotificationSettings;
+import org.hito.platform.CommunityProfile;
+import org.hito.platform.PdfPrinter;
+import org.hito.platform.PdfSheet;
+import org.springframework.context.ApplicationContext;
+import org.thymeleaf.spring6.expression.ThymeleafEvaluationContext;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Prints the pages that exist only in a pack. Each kind is a fragment of {@code briefing/pack-pages}. */
+@Component
+class PackPrinter {
+
+    private final PdfPrinter printer;
+    private final CommunityProfile community;
+    private final String publicUrl;
+    private final ApplicationContext beans;
+
+    PackPrinter(PdfPrinter printer, CommunityProfile community, NotificationSettings settings, ApplicationContext beans) {
+        this.beans = beans;
+        this.printer = printer;
+        this.community = community;
+        this.publicUrl = settings.publicUrl();
+    }
+
+    /** Dated by the invitation, so that the printer's cache serves all members who get the same page. */
+    byte[] print(Session session, String fragment, String title, Object view) {
+        Locale language = LocaleContextHolder.getLocale();
+        Map<String, Object> values = Map.of("language", language.getLanguage(), "fragment", fragment, "title", title, "shown", view, "base", publicUrl, "community", community.place(),
+ // The fragments shared with web pages call beans such as @moments.
+ ThymeleafEvaluationContext.THYMELEAF_EVALUATION_CONTEXT_CONTEXT_VARIABLE_NAME, new ThymeleafEvaluationContext(beans, null));
+        return printer.print(new PdfSheet("briefing/pack-paper", values, language, session.id(), session.convenedAt()));
+    }
+}

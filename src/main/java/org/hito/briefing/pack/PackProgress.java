@@ -1,0 +1,37 @@
+package org.hito.briefing.pack;
+
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.hito.council.session.Session;
+import org.hito.platform.CurrentActor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** The progress of the pack that each person is waiting for on this instance. */
+@Component
+public class PackProgress {
+
+    private record Running(UUID session, int percent) {}
+
+    private final Map<UUID, Running> byPerson = new ConcurrentHashMap<>();
+    private final CurrentActor actor;
+
+    PackProgress(CurrentActor actor) {
+        this.actor = actor;
+    }
+
+    public void set(Session session, int percent) {
+        byPerson.put(actor.person(), new Running(session.id(), percent));
+    }
+
+    void end() {
+        byPerson.remove(actor.person());
+    }
+
+    /** Null unless the current user's pack for this session is being prepared. */
+    public @Nullable Integer percent(Session session) {
+        Running running = byPerson.get(actor.person());
+        return running != null && running.session().equals(session.id()) ? running.percent() : null;
+    }
+}

@@ -1,0 +1,150 @@
+package org.hito.briefing.pack;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.hito.briefing.brief.IfPermitted;
+import org.hito.briefing.pack.PackDocument.Omission;
+import org.hito.council.item.ItemTitles;
+import org.hito.council.item.Paper;
+import org.hito.council.minutes.MinutesAccess;
+import org.hito.council.minutes.MinutesPaper;
+import org.hito.council.session.AgendaPaper;
+import org.hito.council.session.AgendaPapers;
+import org.hito.council.session.KeepPapers;
+import org.hito.council.session.Session;
+import org.hito.creation.dossier.DossierPaper;
+import org.hito.creation.dossier.FrozenDossier;
+import org.hito.creation.dossier.VisibleDossiers;
+import org.hito.document.DocumentView;
+import org.hito.document.ReadDocument;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.Phase;
+import org.hito.operation.year.VisibleYears;
+import org.hito.platform.Ids;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.NotFound;
+import org.hito.platform.ProblemException;
+import org.hito.project.paper.ReadSheet;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Fetches the documents of an agenda point. Each goes through the same access check as its own page. */
+@Component
+class PointDocuments {
+
+    private static final Pattern ATTACHMENT = Pattern.compile("/sessions/[^/]+/papers/([^/]+)");
+    private static final Pattern MINUTES = Pattern.compile("/minutes/([^/]+)");
+    private static final Pattern DOSSIER = Pattern.compile("/initiatives/([^/]+)/dossier\\?phase=(\\w+)&round=(\\d+)");
+    private static final Pattern YEAR = Pattern.compile("/initiatives/([^/]+)/years/(\\d+)/papers/(\\d+)");
+    private static final Pattern PROJECT = Pattern.compile("/projects/([^/]+)/sheets/(\\d+)");
+
+    private final KeepPapers attachmentAccess;
+    private final AgendaPapers attachments;
+    private final MinutesAccess minutesAccess;
+    private final MinutesPaper minutes;
+    private final VisibleDossiers dossiers;
+    private final DossierPaper dossierPaper;
+    private final VisibleYears years;
+    private final ReadSheet sheets;
+    private final ReadDocument evidence;
+    private final PackPrinter printer;
+    private final ItemTitles titles;
+    private final JsonMapper json;
+
+    PointDocuments(KeepPapers attachmentAccess, AgendaPapers attachments, MinutesAccess minutesAccess, MinutesPaper minutes, VisibleDossiers dossiers, DossierPaper dossierPaper, VisibleYears years, ReadSheet sheets, ReadDocument evidence, PackPrinter printer, ItemTitles titles, JsonMapper json) {
+        this.attachmentAccess = attachmentAccess;
+        this.attachments = attachments;
+        this.minutesAccess = minutesAccess;
+        this.minutes = minutes;
+        this.dossiers = dossiers;
+        this.dossierPaper = dossierPaper;
+        this.years = years;
+        this.sheets = sheets;
+        this.evidence = evidence;
+        this.printer = printer;
+        this.titles = titles;
+        this.json = json;
+    }
+
+    private record Request(Session session, String name, String path, PackFiles files) {
+
+        List<PackDocument> included(byte[] pdf) throws IOException {
+            return List.of(PackDocument.included(files.add(name, pdf), path));
+        }
+
+        List<PackDocument> linked(Omission why) {
+            return List.of(PackDocument.linked(name, path, why));
+        }
+    }
+
+    /** The document, followed by its annexes. */
+    List<PackDocument> of(Session session, Paper paper, PackFiles files) throws IOException {
+        Request request = new Request(session, titles.say(paper.name()), paper.href(), files);
+        try {
+            return fetch(request);
+        } catch (NotFound | NotAllowed rejected) {
+            return request.linked(Omission.RESTRICTED);
+        } catch (ProblemException | JacksonException tampered) {
+            return request.linked(Omission.CHANGED);
+        }
+    }
+
+    private List<PackDocument> fetch(Request request) throws IOException {
+        Matcher path = ATTACHMENT.matcher(request.path());
+        if (path.matches()) {
+            AgendaPaper file = attachmentAccess.readable(request.session(), Ids.of(path.group(1)));
+            return List.of(request.files().attach(attachments.download(file), request.path()));
+        }
+        if (path.usePattern(MINUTES).matches()) {
+            return request.included(minutes.of(minutesAccess.visible(Ids.of(path.group(1))), LocaleContextHolder.getLocale().getLanguage()));
+        }
+        if (path.usePattern(DOSSIER).matches()) {
+            return dossier(request, dossiers.initiative(Ids.of(path.group(1))), Phase.valueOf(path.group(2)), Integer.parseInt(path.group(3)));
+        }
+        if (path.usePattern(YEAR).matches()) {
+            return year(request, years.paper(Ids.of(path.group(1)), Integer.parseInt(path.group(2)), Integer.parseInt(path.group(3))));
+        }
+        if (path.usePattern(PROJECT).matches()) {
+            return project(request, sheets.of(Ids.of(path.group(1)), Integer.parseInt(path.group(2))));
+        }
+        return request.linked(Omission.ONLINE);
+    }
+
+    /** Includes the annexes that the director chose for the council. The evidence of each step stays in the online dossier. */
+    private List<PackDocument> dossier(Request request, Initiative initiative, Phase phase, int submission) throws IOException {
+        FrozenDossier dossier = dossiers.frozen(initiative, phase, submission);
+        List<String> annexes = json.readTree(dossier.content()).path("entries").valueStream()
+                .filter(it -> it.path("form").asString("").equals("submit-milestone"))
+                .flatMap(it -> it.path("evidence").propertyNames().stream())
+                .toList();
+        return withAnnexes(request, dossierPaper.print(initiative, dossier), annexes);
+    }
+
+    private List<PackDocument> year(Request request, VisibleYears.Frozen paper) throws IOException {
+        return paper.intact() ? request.included(printer.print(request.session(), "year", request.name(), paper.year())) : request.linked(Omission.CHANGED);
+    }
+
+    private List<PackDocument> project(Request request, ReadSheet.Sheet sheet) throws IOException {
+        if (!sheet.intact()) {
+            return request.linked(Omission.CHANGED);
+        }
+        return withAnnexes(request, printer.print(request.session(), "project", request.name(), sheet.project()), sheet.documents().stream().map(it -> it.id().toString()).distinct().toList());
+    }
+
+    private List<PackDocument> withAnnexes(Request request, byte[] pdf, List<String> annexes) throws IOException {
+        List<PackDocument> documents = new ArrayList<>(request.included(pdf));
+        for (String id : annexes) {
+            Optional<DocumentView> annex = IfPermitted.read(() -> evidence.view(id));
+            if (annex.isPresent()) {
+                documents.add(request.files().attach(evidence.download(annex.get()), "/documents/" + id));
+            }
+        }
+        return documents;
+    }
+}

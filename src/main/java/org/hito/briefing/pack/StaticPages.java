@@ -1,0 +1,48 @@
+package org.hito.briefing.pack;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.apache.pdfbox.cos.COSName;
+import org.apache.pdfbox.io.IOUtils;
+import org.apache.pdfbox.multipdf.PDFMergerUtility;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.pdmodel.PDPage;
+import org.apache.pdfbox.pdmodel.interactive.annotation.PDAnnotation;
+
+/** Copies the visible pages of an uploaded PDF without its scripts, actions and embedded files. */
+final class StaticPages {
+
+    private static final Set<COSName> CATALOG_KEYS = Set.of(COSName.TYPE, COSName.PAGES, COSName.OCPROPERTIES);
+    private static final Set<COSName> PAGE_KEYS = Set.of(COSName.TYPE, COSName.PARENT, COSName.CONTENTS, COSName.RESOURCES, COSName.MEDIA_BOX, COSName.CROP_BOX, COSName.ROTATE, COSName.GROUP, COSName.USER_UNIT);
+    private static final Set<COSName> ANNOTATION_KEYS = Set.of(COSName.TYPE, COSName.RECT, COSName.AP, COSName.AS, COSName.F, COSName.CONTENTS);
+
+    private StaticPages() {}
+
+    static void copy(PDDocument source, Path target) throws IOException {
+        source.getDocumentCatalog().getCOSObject().keySet().retainAll(CATALOG_KEYS);
+        source.getDocumentInformation().getCOSObject().clear();
+        for (PDPage page : source.getPages()) {
+            // Filled fields and signatures stay visible as stamps.
+            List<PDAnnotation> visible = List.copyOf(page.getAnnotations(it -> it.getAppearance() != null));
+            for (PDAnnotation annotation : visible) {
+                annotation.getCOSObject().keySet().retainAll(ANNOTATION_KEYS);
+                annotation.getCOSObject().setName(COSName.SUBTYPE, "Stamp");
+            }
+            page.getCOSObject().keySet().retainAll(PAGE_KEYS);
+            page.setAnnotations(visible);
+        }
+        try (PDDocument copy = new PDDocument(IOUtils.createTempFileOnlyStreamCache());
+                OutputStream out = new BufferedOutputStream(Files.newOutputStream(target))) {
+            new PDFMergerUtility().appendDocument(copy, source);
+            if (copy.getNumberOfPages() == 0 || copy.getNumberOfPages() != source.getNumberOfPages()) {
+                throw new IOException("The page tree is empty or inconsistent");
+            }
+            copy.save(out);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package org.hito.briefing.pack.web;
+
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import org.hito.briefing.brief.BriefTexts;
+import org.hito.briefing.pack.MeetingPack;
+import org.hito.council.session.Session;
+import org.hito.council.session.SessionAccess;
+import org.hito.platform.Ids;
+import org.hito.platform.past.TodayOnly;
+import org.hito.platform.web.ExpensiveExport;
+import org.hito.platform.web.Moments;
+import org.springframework.http.ContentDisposition;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The meeting pack, for everybody who sees the session. */
+@RestController
+@TodayOnly
+class PackDownload {
+
+    private final SessionAccess access;
+    private final MeetingPack pack;
+    private final Moments moments;
+    private final BriefTexts texts;
+
+    PackDownload(SessionAccess access, MeetingPack pack, Moments moments, BriefTexts texts) {
+        this.access = access;
+        this.pack = pack;
+        this.moments = moments;
+        this.texts = texts;
+    }
+
+    @GetMapping("/api/sessions/{id}/pack.pdf")
+    @ExpensiveExport
+    @ApiResponse(responseCode = "200", description = "OK", content = @Content(mediaType = MediaType.APPLICATION_PDF_VALUE, schema = @Schema(type = "string", format = "byte")))
+    void meetingPack(@PathVariable String id, HttpServletResponse response) throws IOException {
+        send(access.visible(Ids.of(id)), response);
+    }
+
+    /** A browser that opens a large pack goes to the progress page, which comes back with {@code direct}. */
+    @GetMapping("/sessions/{id}/pack.pdf")
+    @ExpensiveExport
+    void open(@PathVariable String id, @RequestParam(defaultValue = "false") boolean direct, HttpServletRequest request, HttpServletResponse response) throws IOException {
+        Session session = access.visible(Ids.of(id));
+        boolean navigates = String.valueOf(request.getHeader(HttpHeaders.ACCEPT)).contains(MediaType.TEXT_HTML_VALUE);
+        if (navigates && !direct && pack.isLarge(session)) {
+            response.setHeader(HttpHeaders.LOCATION, request.getContextPath() + "/sessions/" + session.id() + "/pack?download=true");
+            response.setStatus(HttpServletResponse.SC_SEE_OTHER);
+        } else {
+            send(session, response);
+        }
+    }
+
+    private void send(Session session, HttpServletResponse response) throws IOException {
+        String name = texts.get("pack.title") + " " + moments.date(session.planned()) + ".pdf";
+        pack.write(session, pdf -> {
+            response.setContentType(MediaType.APPLICATION_PDF_VALUE);
+            response.setContentLengthLong(Files.size(pdf));
+            response.setHeader(HttpHeaders.CONTENT_DISPOSITION, ContentDisposition.attachment().filename(name, StandardCharsets.UTF_8).build().toString());
+            Files.copy(pdf, response.getOutputStream());
+        });
+    }
+}

@@ -1,0 +1,43 @@
+package org.hito.notification.web;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.UUID;
+import org.hito.notification.NotificationSettings;
+import org.hito.notification.SessionCalendar;
+import org.hito.platform.web.Moments;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import org.springframework.web.util.UriUtils;
+
+/**
+ * Links that open WhatsApp with a prepared message, as {@code @whatsApp}. A message has only a date and an address that
+ * requires signing in. It names no body, matter or place, because chats get forwarded.
+ */
+@Component("whatsApp")
+public class WhatsAppLinks {
+
+    private final NotificationSettings settings;
+    private final MessageSource messages;
+    private final Moments moments;
+
+    WhatsAppLinks(NotificationSettings settings, MessageSource messages, Moments moments) {
+        this.settings = settings;
+        this.messages = messages;
+        this.moments = moments;
+    }
+
+    public String session(UUID id, Instant planned) {
+        return link("share.session", planned, SessionCalendar.invitationPath(id));
+    }
+
+    public String vote(UUID round, Instant deadline, boolean inSession) {
+        return link(inSession ? "share.vote.now" : "share.vote", deadline, "/rounds/" + round);
+    }
+
+    private String link(String key, Instant when, String path) {
+        String text = messages.getMessage(key, new Object[] {settings.publicUrl() + path, moments.moment(when)}, LocaleContextHolder.getLocale());
+        return "https://wa.me/?text=" + UriUtils.encode(text, StandardCharsets.UTF_8);
+    }
+}

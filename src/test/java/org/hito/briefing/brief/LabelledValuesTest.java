@@ -1,0 +1,32 @@
+package org.hito.briefing.brief;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.hito.briefing.brief.Brief.Change;
+import org.junit.jupiter.api.Test;
+
+class LabelledValuesTest {
+
+    private final LabelledValues before = new LabelledValues();
+    private final LabelledValues after = new LabelledValues();
+
+    @Test
+    void anInsertedRowDoesNotChangeTheRowsAfterIt() {
+        before.addRow("Plan", "Fair", "Ana", "10");
+        before.addRow("Plan", "Study", "Luis", "20");
+        after.addRow("Plan", "Course", "Eva", "5");
+        after.addRow("Plan", "Fair", "Ana", "10");
+        after.addRow("Plan", "Study", "Luis", "25");
+
+        assertThat(after.changesSince(before)).containsExactly(new Change("Plan › Course", "", "Course\nEva\n5"), new Change("Plan › Study", "20", "25"));
+    }
+
+    @Test
+    void reportsTheRemovalOfARowWithARepeatedName() {
+        before.addRow("Pledges", "Chamber", "10");
+        before.addRow("Pledges", "Chamber", "10");
+        after.addRow("Pledges", "Chamber", "10");
+
+        assertThat(after.changesSince(before)).containsExactly(new Change("Pledges › Chamber (2)", "Chamber\n10", ""));
+    }
+}
