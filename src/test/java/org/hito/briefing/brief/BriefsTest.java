@@ -15,7 +15,7 @@ import org.springframework.test.web.servlet.MockMvc;
 @HitoTest
 class BriefsTest {
 
-    private static final String SUBMIT = "UserTask_SubmitMilestone";
+    private static final String SUBMIT = "submit-milestone";
 
     @Autowired CreationScene scene;
     @Autowired Briefs briefs;
