@@ -3,6 +3,7 @@ package org.hito.journey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hito.journey.Player.COUNCIL;
 import static org.hito.journey.Player.EVERYBODY;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -42,6 +44,9 @@ class ProjectJourneyTest extends InitiativeJourney {
 
     @Autowired
     ApplicationEventPublisher events;
+
+    @Autowired
+    MockMvc mvc;
 
     @Test
     void fromIdeaToClosingOverARecycleAndAHold() {
@@ -185,6 +190,19 @@ class ProjectJourneyTest extends InitiativeJourney {
                 .contains("está en la ficha del proyecto")
                 .doesNotContain("aún no se ha presentado");
         assertThat(page("secretary", step)).doesNotContain("está en la ficha del proyecto");
+    }
+
+    @Test
+    void theVoteOnAReturnedProjectShowsTheRemarksAndTheChanges() throws Exception {
+        String id = propose("director", MACRO);
+        workUntilTheCouncilHasIt(id);
+        vote(id, "RETURN");
+        workUntilTheCouncilHasIt(id);
+
+        String page = mvc.perform(get("/rounds/" + player.newestRound(initiative)).with(as.visitor("chair"))).andReturn().getResponse().getContentAsString();
+
+        assertThat(page).containsSubsequence("Observaciones de la decisión anterior", "Razones del consejo por escrito", "Cambios desde la presentación anterior");
+        vote(id, "APPROVE");
     }
 
     @Test
