@@ -1,5 +1,7 @@
 package org.hito.dashboard.next;
 
+import org.hito.council.round.RoundAdjourned;
+import org.springframework.transaction.event.TransactionalEventListener;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -49,4 +51,8 @@ class LeftLately {
         }
         return before.left;
     }
+
+/** A matter that was just adjourned or left without a quorum appears at once. */
+@TransactionalEventListener(RoundAdjourned.class)
+synchronized void invalidate() { found = null; }
 }
