@@ -150,7 +150,7 @@ class TellingTest {
         happens(new MinutesDrafted(minutes, council.body()));
         happens(new MinutesApproved(minutes, council.body()));
         rounds.round();
-        assertThat(door.to(secretary)).extracting(Mail::subject).containsExactly("Acta por firmar: Acta núm. 1");
+        assertThat(door.to(secretary)).extracting(Mail::subject).singleElement().asString().startsWith("Acta núm. 1 por firmar: Consejo");
         assertThat(door.gone).hasSize(3);
     }
 

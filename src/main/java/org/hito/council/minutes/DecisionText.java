@@ -1,5 +1,7 @@
 package org.hito.council.minutes;
 
+import org.hito.initiative.Phase;
+import org.hito.council.item.ItemKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -42,6 +44,10 @@ if (outcome != null && round.call().inSession() && round.roll().stream().anyMatc
 if (round.end().by() == EndedBy.SETTLED && tally.uncast() > 0 && !round.secret()) { sentences.add(words.say("closed-early")); }
 if (round.end().by() == EndedBy.CHAIR) { sentences.add(words.say("closed-by-chair")); }
 if (round.end().grounds() != null) { sentences.add(words.say("grounds", Wording.sentence(round.end().grounds()))); }
+Phase phase = round.item().phase();
+if (round.item().kind() == ItemKind.MILESTONE && phase != null && outcome != null && outcome != Outcome.REJECTED) {
+sentences.add(words.say(outcome == Outcome.RETURNED ? "milestone.returned" : "milestone.reached", phase.milestone()));
+}
 return String.join(" ", sentences);
 }
 

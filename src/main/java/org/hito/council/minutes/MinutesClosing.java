@@ -1,5 +1,6 @@
 package org.hito.council.minutes;
 
+import java.util.UUID;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -64,14 +65,21 @@ public record MinutesClosing(String standing, List<Signed> signatures, List<Fact
     private static Signed signed(Minutes minutes, SignsAs as, Wording words) {
         return minutes.signature(as)
                 .map(it -> new Signed(
-                        words.constant(as),
+                        office(minutes, as, it.person(), words),
                         words.name(it.person()),
                         words.say("signed", Wording.line(it.statement()), words.moment(it.at())) + " " + words.texts().getMessage("identity.check.passed." + it.identity().method(), new Object[] {it.identity().provider()}, words.locale()),
                         true))
                 .orElseGet(() -> new Signed(
-                        words.constant(as),
+                        office(minutes, as, as == SignsAs.CHAIR ? minutes.chair() : minutes.secretary(), words),
                         words.name(as == SignsAs.CHAIR ? minutes.chair() : minutes.secretary()),
                         words.say("unsigned"),
                         false));
     }
+
+/** The signature repeats what the text says about an acting officer. */
+private static String office(Minutes minutes, SignsAs as, UUID person, Wording words) {
+String acting = words.say("acting", words.name(person));
+boolean acted = minutes.in(words.locale().getLanguage()).parts().stream().flatMap(it -> it.facts().stream()).anyMatch(it -> it.value().contains(acting));
+return acted ? words.say("acting.office", words.constant(as)) : words.constant(as);
+}
 }

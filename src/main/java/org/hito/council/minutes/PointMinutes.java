@@ -1,5 +1,6 @@
 package org.hito.council.minutes;
 
+import org.hito.council.item.ItemKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -72,6 +73,10 @@ boolean whole = lines.size() <= SUMMARY_LINES || point.round() == null;
 // A shortened text stops before a list, so that none is cut short.
 String quoted = (whole ? lines.stream() : lines.stream().limit(SUMMARY_LINES).takeWhile(it -> !it.endsWith(":") && !it.startsWith(FrozenText.BULLET)))
 .map(Wording::sentence).collect(Collectors.joining(" "));
+if (!whole && item.kind() == ItemKind.MILESTONE) {
+// The text of a milestone ends with what the council is asked to do.
+quoted += " […] " + lines.get(lines.size() - 1);
+}
 String request = quoted.isEmpty() ? "" : words.say("summary.request", words.quote(quoted));
 return List.of(whole ? request : (request + " " + words.say("asked.in-annex")).strip());
 }

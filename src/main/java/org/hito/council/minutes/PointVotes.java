@@ -89,10 +89,10 @@ final class PointVotes {
         return new Fact(label(vote, choice), SessionMinutes.number(tally.count(vote)));
     }
 
-    private static Stream<Fact> marks(ChoiceCount count) {
+    private Stream<Fact> marks(ChoiceCount count) {
         return IntStream.rangeClosed(1, count.result().votes().size())
                 .mapToObj(it -> new Fact(
-                        count.choice().option(it).name(),
+                        count.withdrawn().contains(it) ? words.say("withdrawn", count.choice().option(it).name()) : count.choice().option(it).name(),
                         SessionMinutes.number(count.result().votes().get(it - 1))));
     }
 

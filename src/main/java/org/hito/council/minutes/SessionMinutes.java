@@ -1,5 +1,7 @@
 package org.hito.council.minutes;
 
+import org.hito.council.session.AttendanceMode;
+import org.hito.council.session.SessionMode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +36,7 @@ VotingLog log = new VotingLog(sources, words);
 List<Part> parts = new ArrayList<>();
 parts.add(header());
 parts.addAll(new AttendanceText(sources, words).write());
-parts.add(words.section("quorum", List.of(quorum())).as(MinutesText.Section.QUORUM));
+parts.add(words.section(sources.body().advisory() ? "roll-call" : "quorum", List.of(quorum())).as(MinutesText.Section.QUORUM));
 parts.add(agenda());
 session.agenda().forEach(it -> parts.addAll(new PointMinutes(sources, it, words).write()));
 parts.add(FollowUpSection.ofConditions(sources, words));
@@ -53,10 +55,20 @@ String convened = words.say(session.secondCall() ? "convened.second" : "convened
 return new Part(2, type == null ? words.say("session") : words.constant(type),
 List.of(
 words.fact("date", words.say("from-to", words.day(began), words.hour(began), endTime())),
-words.fact("place", words.say("place." + session.mode(), Wording.line(session.place()))),
-words.fact("convened", convened),
+words.fact("place", words.say("place." + mode(), Wording.line(session.place()))),
+words.fact("convened", startedEarly() ? convened + " " + words.say("convened.early") : convened),
 words.fact("notice", Wording.sentence(sources.own().notice(session.notice(), words.locale())))),
 List.of(), null);
+}
+
+/** A session is mixed if somebody attended in another way than the invitation said. */
+private SessionMode mode() {
+boolean asConvened = session.seats().stream().flatMap(it -> it.sat().stream()).allMatch(it -> it.mode() == AttendanceMode.SUBSTITUTE || it.mode() == session.mode().attended());
+return asConvened ? session.mode() : SessionMode.MIXED;
+}
+
+private boolean startedEarly() {
+return session.isEarly(began) && session.seats().stream().allMatch(it -> it.holder() == null || began.equals(it.arrived()));
 }
 
 private String endTime() {

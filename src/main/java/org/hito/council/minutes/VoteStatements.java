@@ -71,6 +71,7 @@ sentences.add(words.say("recused." + recusal.kind(), voters.name(seat), seat.ins
 if (recusal.grounds() != null && seat.claims().stream().noneMatch(it -> it.grounds().equals(recusal.grounds()))) {
 sentences.add(words.say("grounds", words.quote(recusal.grounds())));
 }
+voters.attendingSubstitute(seat).ifPresent(it -> sentences.add(words.say("recused.substitute", words.name(it))));
 if (seat.hasCast()) { sentences.add(words.say("recusal.withdrawn")); }
 return String.join(" ", sentences);
 }

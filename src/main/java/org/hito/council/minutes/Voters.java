@@ -28,6 +28,9 @@ if (isVacant(seat)) { return Missing.VACANT; }
 return sources.written() || seat.attending() || attendee(seat).isPresent() ? Missing.NOT_CAST : Missing.ABSENT;
 }
 
+/** The substitute, if they were present during the vote. */
+Optional<UUID> attendingSubstitute(RollSeat seat) { return attendee(seat).filter(it -> !it.equals(seat.holder())); }
+
 private static boolean isVacant(RollSeat seat) { return seat.holder() == null || seat.vacated(); }
 
 

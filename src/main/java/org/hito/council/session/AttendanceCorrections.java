@@ -81,7 +81,7 @@ public class AttendanceCorrections {
             throw new StateMoved("problem.attendance-contradicts-early-start");
         }
         writer.attend(id, List.of(after));
-        String note = words.attendanceCorrected(after.institution(), correction.grounds());
+        String note = words.attendanceCorrected(after.institution(), correction.mode(), correction.grounds());
         writer.remark(id, new SessionRemark(currentActor.person(), clock.instant(), note));
         trail.attendanceCorrected(session, before, after, seats, correction.grounds());
     }
@@ -98,6 +98,7 @@ public class AttendanceCorrections {
             if (!AttendanceEvidence.keepsResult(round, seats)) {
                 throw new StateMoved("problem.attendance-contradicts-quorum", place);
             }
+if (!AttendanceEvidence.keepsFullTurnout(round)) { throw new StateMoved("problem.attendance-contradicts-turnout", place); }
         }
     }
 

@@ -1,5 +1,6 @@
 package org.hito.council.session;
 
+import org.hito.council.round.EndedBy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -50,7 +51,13 @@ public final class AttendanceEvidence {
         return quorum == hasQuorum(round) && outcome == round.tally().outcome() && Objects.equals(chosen, round.chosen());
     }
 
-    private static boolean hasQuorum(Round round) {
+    /** A vote that closed because everyone present had voted or agreed can have no non-voter in the room. Call it after the recount. */
+static boolean keepsFullTurnout(Round round) {
+EndedBy by = round.end().by();
+return by != EndedBy.ALL_PRESENT_VOTED && by != EndedBy.CONSENT || round.roll().stream().noneMatch(it -> it.votesInRoom() && !it.voted());
+}
+
+private static boolean hasQuorum(Round round) {
         return InRoom.of(round) >= round.tally().quorumNeeded();
     }
 

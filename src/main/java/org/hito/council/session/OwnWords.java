@@ -58,8 +58,8 @@ public class OwnWords implements ComposedTitles {
         return say(ADDED.get(0), OF_RECORD, notice, grounds);
     }
 
-    String attendanceCorrected(String institution, String grounds) {
-        return say("council.attendance.corrected.note", OF_RECORD, institution, grounds);
+    String attendanceCorrected(String institution, AttendanceMode mode, String grounds) {
+        return say("council.attendance.corrected.note", OF_RECORD, institution, grounds, say("AttendanceMode." + mode, OF_RECORD));
     }
 
     public String movedNotice(String notice, String planned) {

@@ -102,7 +102,7 @@ class MinutesTest {
                         "En contra 0",
                         "Abstención 0",
                         "Sin emitir 2");
-        assertThat(part(minutes, "Resultados posibles antes de cada voto")
+        assertThat(part(minutes, "Resultados posibles después de cada paso")
                         .table()
                         .rows())
                 .hasSize(6)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
+import org.hito.council.rule.Vote;
 import java.time.Duration;
 import java.util.List;
 import org.hito.council.rule.CouncilRule;
@@ -38,6 +39,21 @@ class AttendanceCorrectionTest extends SessionFixture {
     }
 
     @Test
+void nobody_joins_a_vote_that_closed_because_everyone_present_had_voted() {
+convene(CouncilRule.SIMPLE.withWaitForAllPresent(true));
+clock.moveTo(planned);
+attend(secretary, "0", "1", "2");
+openPoint(secretary);
+List.of(0, 1, 2).forEach(it -> scene.vote(council, it, Vote.APPROVE));
+clock.advance(Duration.ofMinutes(30));
+minutes = close(secretary);
+
+assertThat(correct(409, 3, "'mode':'REMOTE'")).contains("todos los presentes habían votado");
+correct(200, 3, "'mode':'REMOTE','arrived':'09:20'");
+assertThat(client.text(secretary, get(minutes))).contains("Entidad 4, que queda como «Virtual»", "se da por cumplido el hito M1");
+}
+
+@Test
     void a_point_without_a_quorum_cannot_gain_one() {
         begin("0", "1");
         openPoint(secretary);
@@ -66,6 +82,7 @@ class AttendanceCorrectionTest extends SessionFixture {
 
         assertThat(correct(409, 4, "'mode':'ABSENT'")).contains("comenzó antes de la hora");
         correct(200, 4, "'mode':'REMOTE'");
+assertThat(client.text(secretary, get(minutes))).contains("antes de la hora citada");
     }
 
     @Test

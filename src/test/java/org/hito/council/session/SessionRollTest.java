@@ -2,6 +2,7 @@ package org.hito.council.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.hito.council.rule.Rules;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.rule.CouncilRule;
@@ -119,4 +120,17 @@ class SessionRollTest extends SessionFixture {
         scene.run(council.admin(), () -> councils.giveSeat(council.seats().get(seat), successor, calendar.today()));
         return successor;
     }
+
+@Test
+void the_minutes_name_the_substitute_who_attended_for_a_recused_holder() {
+convene(Rules.withSubstitutes());
+UUID substitute = scene.person("Elena", null);
+scene.run(council.admin(), () -> councils.giveSubstitute(council.seats().get(1), substitute, calendar.today(), null));
+clock.moveTo(planned);
+send(200, secretary, session + "/attendance", client.attendance(5, "0", "2", "3", "4").replace("ABSENT", "SUBSTITUTE"));
+send(200, member(1), openPoint(secretary) + "/recusals", "{}");
+send(200, council.chair(), session + "/items/1/count", "{}");
+
+assertThat(page(secretary, close(secretary))).contains("Su suplente, Elena, asistió y tampoco participó");
+}
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
+import org.hito.testing.Answer;
 import com.jayway.jsonpath.JsonPath;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -101,4 +102,16 @@ class SessionTimeAndPlaceTest extends SessionFixture {
                 .filter(it -> it.key().startsWith("portfolio.left.CHAIR"))
                 .toList());
     }
+
+@Test
+void the_page_keeps_the_attendance_of_a_refused_early_start() {
+convene(CouncilRule.SIMPLE);
+String path = session.replace("/api", "");
+var visitor = as.visitor(secretary);
+
+Answer.of(mvc, 302, post(path + "/attendance").with(visitor).param("seat-" + council.seats().get(0), "REMOTE"));
+
+assertThat(Answer.of(mvc, 200, get(path).with(visitor))).contains("is-bad", "value=\"REMOTE\" selected");
+assertThat(read("$.status")).isEqualTo("CONVENED");
+}
 }

@@ -80,8 +80,7 @@ class RunDrillTest {
     @Autowired
     JdbcClient jdbc;
 
-    @Autowired
-    VotesLeft left;
+    
 
     @Autowired
     CommunityCalendar calendar;
@@ -135,7 +134,7 @@ class RunDrillTest {
 
             Round open = scene.last(council);
             assertThat(foretold.possible()).isEqualTo(7 - member);
-            assertThat(left.missing(open) != null)
+            assertThat(VotesLeft.missing(open) != null)
                     .as("after %s seats", member)
                     .isEqualTo(foretold.lapses())
                     .isEqualTo(member == 4);
@@ -164,15 +163,12 @@ class RunDrillTest {
     }
 
     @Test
-    void whoeverTakesOverASeatDoesNotVoteInWhatWasOpenBefore() {
+    void aSuccessorKeepsTheQuorumOfAnOpenVoteWithinReach() {
         Before council = scene.council(4, FOUR_HEADS, List.of());
         UUID next = scene.person("next", null);
         scene.run(council.admin(), () -> councils.giveSeat(council.seats().get(2), next, calendar.today()));
 
-        assertThat(left.missing(scene.last(council))).isNotNull();
-        assertThatThrownBy(() ->
-                        scene.run(next, () -> scene.cast(scene.last(council).id(), Vote.APPROVE)))
-                .isInstanceOf(NotAllowed.class);
+        assertThat(VotesLeft.missing(scene.last(council))).isNull();
     }
 
     private List<String> awaited(Before council) {

@@ -1,5 +1,10 @@
 package org.hito.council.session.web;
 
+import org.hito.platform.AfterRequest;
+import org.hito.command.Redirect;
+import org.hito.platform.StateMoved;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.context.MessageSource;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Clock;
 import java.util.LinkedHashMap;
@@ -58,6 +63,7 @@ class SessionPages {
     private final Commands commands;
     private final SessionOfficers officers;
     private final Clock clock;
+    private final MessageSource messages;
 
     SessionPages(
             SessionAccess access,
@@ -71,7 +77,7 @@ class SessionPages {
             Bodies bodies,
             AgreedBefore agreed,
             SetDeadline deadline,
-            Commands commands, SessionOfficers officers, Clock clock) {
+            Commands commands, SessionOfficers officers, Clock clock, MessageSource messages) {
         this.access = access;
         this.views = views;
         this.attendance = attendance;
@@ -86,6 +92,7 @@ class SessionPages {
         this.commands = commands;
         this.officers = officers;
         this.clock = clock;
+        this.messages = messages;
     }
 
     @GetMapping
@@ -148,11 +155,17 @@ class SessionPages {
     @PostMapping("/attendance")
     String attendance(
             @PathVariable String id, @RequestParam MultiValueMap<String, String> params, RedirectAttributes flash) {
-        return commands.execute(commands.definition(RecordAttendance.class), Target.of(Ids.of(id)), context -> {
-            attendance.record(context.session(), modes(params));
-            flash.addFlashAttribute("notice", "council.session.attendance.noted");
-            return "redirect:/sessions/" + context.session().id();
-        });
+        UUID session = Ids.of(id);
+Redirect back = new Redirect("/sessions/" + session, Map.of());
+try {
+return commands.execute(commands.definition(RecordAttendance.class), Target.of(session), context -> {
+attendance.record(context.session(), modes(params));
+return back.notice("council.session.attendance.noted").send(flash);
+});
+} catch (StateMoved rejected) {
+AfterRequest.told(rejected);
+return back.notice(messages.getMessage(rejected.messageKey(), rejected.args(), LocaleContextHolder.getLocale()), "bad").with("typedAttendance", modes(params)).send(flash);
+}
     }
 
     private static Map<UUID, AttendanceMode> modes(MultiValueMap<String, String> params) {
