@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
-import org.assertj.core.api.InstanceOfAssertFactories;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.hito.council.minutes.Paper;
 import org.hito.journey.ApiClient;
 import org.hito.testing.As;
@@ -55,14 +55,23 @@ class DemonstrationTest {
         String id = first.path("id").asString();
 
         byte[] pdf = client.bytes("chair", "/api/minutes/" + id + "/pdf?lang=es");
-String text = Paper.text(pdf);
+        String text = Paper.text(pdf);
 
-assertThat(Paper.pages(pdf)).isBetween(2, 3);
+        assertThat(Paper.pages(pdf)).isBetween(2, 3);
 
         assertThat(text)
                 .contains("Sesión ordinaria", "de un total de siete", "Los asistentes aprobaron")
-.contains("Elena Cadavid Toro (suplente de Adriana Vélez Castaño)")
-.containsSubsequence("Punto 1.", "Textil/Confección, Diseño y Moda", "sujeto a las condiciones", "Punto 2.", "Servicios de Medicina y Odontología", "Devuelto para ajustes", "Punto 3.", "Tecnologías de la Información y las Comunicaciones", "No hubo quórum")
+                .contains("Elena Cadavid Toro (suplente de Adriana Vélez Castaño)")
+                .containsSubsequence(
+                        "Punto 1.",
+                        "Textil/Confección, Diseño y Moda",
+                        "sujeto a las condiciones",
+                        "Punto 2.",
+                        "Servicios de Medicina y Odontología",
+                        "Devuelto para ajustes",
+                        "Punto 3.",
+                        "Tecnologías de la Información y las Comunicaciones",
+                        "No hubo quórum")
                 .contains("Demostrar la fuente de los recursos del segundo año")
                 .contains("Firmar el convenio de uso del laboratorio textil con la universidad")
                 .contains("Nuestra entidad es dueña de dos de las clínicas que se benefician");
@@ -74,12 +83,17 @@ assertThat(Paper.pages(pdf)).isBetween(2, 3);
     void the_advisers_have_met_once_and_will_meet_again() throws Exception {
         JsonNode sessions = client.get("advisor3", "/api/sessions").body().path("items");
         assertThat(sessions).extracting(it -> it.path("status").asString()).containsExactly("CONVENED", "CLOSED");
-        String minutes = client.get("advisor3", "/api/minutes?status=SIGNED").body().at("/items/0/id").asString();
+        String minutes = client.get("advisor3", "/api/minutes?status=SIGNED")
+                .body()
+                .at("/items/0/id")
+                .asString();
 
         assertThat(Paper.flat(Paper.text(client.bytes("director", "/api/minutes/" + minutes + "/pdf?lang=es"))))
                 .contains("Recomendaciones", "Presentar los indicadores por tamaño de empresa.");
-        try (PDDocument pack = Loader.loadPDF(client.bytes("advisor3", "/api/sessions/" + sessions.at("/0/id").asString() + "/pack.pdf"))) {
-            assertThat(Paper.flat(new PDFTextStripper().getText(pack))).contains("Exportar juntos a Centroamérica", "Exportaciones");
+        try (PDDocument pack = Loader.loadPDF(
+                client.bytes("advisor3", "/api/sessions/" + sessions.at("/0/id").asString() + "/pack.pdf"))) {
+            assertThat(Paper.flat(new PDFTextStripper().getText(pack)))
+                    .contains("Exportar juntos a Centroamérica", "Exportaciones");
         }
     }
 

@@ -1,5 +1,20 @@
 /** Prepares council members for a decision. It stores nothing, and reads other modules as the current user. */
-@ApplicationModule(allowedDependencies = {"audit", "council :: *", "creation :: *", "dashboard :: *", "document", "form", "initiative", "notification", "operation :: *", "organisation :: *", "platform", "project :: *", "results :: *"})
+@ApplicationModule(
+        allowedDependencies = {
+            "audit",
+            "council :: *",
+            "creation :: *",
+            "dashboard :: *",
+            "document",
+            "form",
+            "initiative",
+            "notification",
+            "operation :: *",
+            "organisation :: *",
+            "platform",
+            "project :: *",
+            "results :: *"
+        })
 @NullMarked
 package org.hito.briefing;
 

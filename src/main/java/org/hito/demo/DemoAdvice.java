@@ -1,11 +1,9 @@
 package org.hito.demo;
 
-import org.hito.platform.CommunityCalendar;
-import java.time.LocalTime;
-import org.hito.council.session.SessionMode;
-import org.hito.council.session.ConveneSession;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.LocalTime;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -17,19 +15,21 @@ import org.hito.council.minutes.WordPoint;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.AttendanceMode;
 import org.hito.council.session.CloseSession;
+import org.hito.council.session.ConveneSession;
 import org.hito.council.session.CountPoint;
 import org.hito.council.session.OpenPoint;
 import org.hito.council.session.SentWords;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionList;
+import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionSeat;
 import org.hito.council.session.TakeAttendance;
+import org.hito.demo.DatedActs.Act;
+import org.hito.demo.Story.Advice;
+import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
-import java.time.DayOfWeek;
-import org.hito.demo.DatedActs.Act;
-import org.hito.demo.Story.Advice;
 
 /** Holds a session of an advisory council, has its minutes signed, and convenes the next session. */
 @Component
@@ -55,7 +55,14 @@ class DemoAdvice {
     private final ConveneSession convene;
     private final CommunityCalendar calendar;
 
-    DemoAdvice(DemoActs acts, DemoMinutes minutes, Bodies bodies, SessionList sessions, TakeAttendance attendance, FormCommands forms, Commands commands,
+    DemoAdvice(
+            DemoActs acts,
+            DemoMinutes minutes,
+            Bodies bodies,
+            SessionList sessions,
+            TakeAttendance attendance,
+            FormCommands forms,
+            Commands commands,
             ConveneSession convene,
             CommunityCalendar calendar) {
         this.acts = acts;
@@ -78,8 +85,15 @@ class DemoAdvice {
                         new Act(DIRECTOR, held.minusDays(NOTICE_DAYS), () -> convene(advice, held)),
                         new Act(SECRETARY, held, () -> hold(advice)),
                         new Act(SECRETARY, held.plusDays(1), () -> writeMinutes(advice)),
-                        new Act(PRESIDING, held.plusDays(2), () -> minutes.approve(council(advice), PRESIDING, advice.statement())),
-                        new Act(SECRETARY, held.plusDays(3), true, () -> minutes.close(council(advice), advice.statement())),
+                        new Act(
+                                PRESIDING,
+                                held.plusDays(2),
+                                () -> minutes.approve(council(advice), PRESIDING, advice.statement())),
+                        new Act(
+                                SECRETARY,
+                                held.plusDays(3),
+                                true,
+                                () -> minutes.close(council(advice), advice.statement())),
                         new Act(DIRECTOR, next.minusDays(NOTICE_DAYS), () -> convene(advice, next))));
     }
 
@@ -123,7 +137,10 @@ class DemoAdvice {
     private void writeMinutes(Advice advice) {
         Target draft = Target.of(minutes.last(council(advice)));
         for (int i = 0; i < advice.points().size(); i++) {
-            forms.submit(WordPoint.class, draft.with("number", i + 1), advice.points().get(i));
+            forms.submit(
+                    WordPoint.class,
+                    draft.with("number", i + 1),
+                    advice.points().get(i));
         }
     }
 

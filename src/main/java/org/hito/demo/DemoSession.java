@@ -201,8 +201,13 @@ class DemoSession {
         Map<UUID, AttendanceMode> moves = new HashMap<>();
         point.attendance().forEach((member, mode) -> moves.put(seat(seats, member), mode));
         acts.run(SECRETARY, begin.plus(A_MOMENT), () -> attendance.execute(id, moves));
-        if (at.number() == 1) { acts.run(SECRETARY, begin.plus(A_MOMENT.multipliedBy(2)), () -> runner.run(ApproveAgenda.class, Target.of(id))); }
-Instant now = begin.plus(A_MOMENT.multipliedBy(3));
+        if (at.number() == 1) {
+            acts.run(
+                    SECRETARY,
+                    begin.plus(A_MOMENT.multipliedBy(2)),
+                    () -> runner.run(ApproveAgenda.class, Target.of(id)));
+        }
+        Instant now = begin.plus(A_MOMENT.multipliedBy(3));
         acts.run(
                 SECRETARY,
                 now,

@@ -53,7 +53,8 @@ public class ReadDocument {
 
     /** The stored content with the hash that the audit log recorded for it. */
     public FileDownload download(DocumentView document) {
-        return new FileDownload(document.name(), document.mediaType(), sealed.recordedHash(document), stored(document.id()));
+        return new FileDownload(
+                document.name(), document.mediaType(), sealed.recordedHash(document), stored(document.id()));
     }
 
     /** Streams what was uploaded; {@link FileChanged} if the stored content no longer matches the audit log. */

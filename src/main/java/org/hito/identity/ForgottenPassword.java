@@ -1,7 +1,7 @@
 package org.hito.identity;
 
-import java.nio.charset.StandardCharsets;
 import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -97,8 +97,9 @@ public class ForgottenPassword {
                             "identity.forgotten.letter",
                             Map.of("username", it.username()),
                             passwords
-                                    .link(it.id(), "identity.password-link-asked")
-                                    .path() + (to.equals("/") ? "" : "&to=" + URLEncoder.encode(to, StandardCharsets.UTF_8))));
+                                            .link(it.id(), "identity.password-link-asked")
+                                            .path()
+                                    + (to.equals("/") ? "" : "&to=" + URLEncoder.encode(to, StandardCharsets.UTF_8))));
                 }));
     }
 

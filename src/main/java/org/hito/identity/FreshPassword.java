@@ -46,9 +46,11 @@ public class FreshPassword {
     }
 
     /** Whether the acting person has a password at all. */
-public boolean exists() { return people.hasPassword(currentActor.person()); }
+    public boolean exists() {
+        return people.hasPassword(currentActor.person());
+    }
 
-/** How a wrong one is refused. */
+    /** How a wrong one is refused. */
     public ProblemException wrong() {
         return rules.check().refuse("password", "option").refused();
     }

@@ -13,5 +13,9 @@ public record IdentityCheck(CheckMethod method, @Nullable String provider) imple
     public static final IdentityCheck PASSWORD = new IdentityCheck(CheckMethod.PASSWORD, null);
     public static final IdentityCheck PASSKEY = new IdentityCheck(CheckMethod.PASSKEY, null);
 
-    public enum CheckMethod { PASSWORD, PASSKEY, PROVIDER }
+    public enum CheckMethod {
+        PASSWORD,
+        PASSKEY,
+        PROVIDER
+    }
 }

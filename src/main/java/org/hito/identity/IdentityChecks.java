@@ -44,18 +44,27 @@ public class IdentityChecks {
                 .toList();
     }
 
-    public boolean isOffered(IdentityCheck check) { return offers().stream().anyMatch(it -> it.check().equals(check)); }
+    public boolean isOffered(IdentityCheck check) {
+        return offers().stream().anyMatch(it -> it.check().equals(check));
+    }
 
     /** The caller has verified the credential. A fragment in the page's address is ignored. */
     public void pass(String page, IdentityCheck check) {
-        if (!isOffered(check)) { throw new NotAllowed("problem.identity-check-unavailable"); }
-        session().orElseThrow().setAttribute(PASSED, new Passed(actor.person(), URI.create(page).getPath(), check, clock.instant()));
+        if (!isOffered(check)) {
+            throw new NotAllowed("problem.identity-check-unavailable");
+        }
+        session()
+                .orElseThrow()
+                .setAttribute(
+                        PASSED, new Passed(actor.person(), URI.create(page).getPath(), check, clock.instant()));
     }
 
     public Optional<IdentityCheck> passedFor(String page) {
         return session()
                 .map(it -> (Passed) it.getAttribute(PASSED))
-                .filter(it -> it.person().equals(actor.person()) && it.page().equals(page) && clock.instant().isBefore(it.at().plus(LIFETIME)))
+                .filter(it -> it.person().equals(actor.person())
+                        && it.page().equals(page)
+                        && clock.instant().isBefore(it.at().plus(LIFETIME)))
                 .map(Passed::check);
     }
 

@@ -123,10 +123,10 @@ public class PasswordChange {
     }
 
     /** Returns the person whose password was set. */
-public UUID byLink(String token, String fresh) {
+    public UUID byLink(String token, String fresh) {
         PersonView known = ofLink(token).orElseThrow(() -> new NotFound("problem.password-link-gone"));
         chosen(known.id(), fresh, () -> {});
-return known.id();
+        return known.id();
     }
 
     /**

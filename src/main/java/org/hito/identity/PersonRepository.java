@@ -23,6 +23,6 @@ interface PersonRepository extends ListCrudRepository<Person, UUID> {
     @Query("DELETE FROM person_account WHERE person = :person")
     void forgetAccountsElsewhere(UUID person);
 
-@Query("SELECT password_hash IS NOT NULL FROM person WHERE id = :id")
-boolean hasPassword(UUID id);
+    @Query("SELECT password_hash IS NOT NULL FROM person WHERE id = :id")
+    boolean hasPassword(UUID id);
 }

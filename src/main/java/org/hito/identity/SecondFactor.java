@@ -8,5 +8,5 @@ public interface SecondFactor {
     /** @param reachable whether the browser can show it on this connection: only by https, or on the machine itself */
     boolean askedOf(PersonView person, boolean reachable);
 
-boolean has(UUID person);
+    boolean has(UUID person);
 }

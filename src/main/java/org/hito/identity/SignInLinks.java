@@ -50,7 +50,16 @@ public class SignInLinks {
     private final TransactionTemplate transaction;
     private final Clock clock;
 
-    SignInLinks(JdbcClient jdbc, SignInLinkRule rule, AccountMail mail, People people, SignInThrottle throttle, DemoProfile demo, Trail trail, TransactionTemplate transaction, Clock clock) {
+    SignInLinks(
+            JdbcClient jdbc,
+            SignInLinkRule rule,
+            AccountMail mail,
+            People people,
+            SignInThrottle throttle,
+            DemoProfile demo,
+            Trail trail,
+            TransactionTemplate transaction,
+            Clock clock) {
         this.jdbc = jdbc;
         this.rule = rule;
         this.mail = mail;
@@ -84,10 +93,16 @@ public class SignInLinks {
     }
 
     private void send(String who, String browser, String to) {
-        jdbc.sql("DELETE FROM sign_in_link WHERE expires_at < ?").param(PeopleQueries.utc(clock.instant())).update();
-        List<UUID> accounts = jdbc.sql("SELECT id FROM person p WHERE (username = :who OR lower(email) = :who) AND " + ELIGIBLE + " ORDER BY created_at LIMIT :max")
-                .param("who", who).param("demo", demo.on()).param("max", MAX_ACCOUNTS_PER_ADDRESS)
-                .query(UUID.class).list();
+        jdbc.sql("DELETE FROM sign_in_link WHERE expires_at < ?")
+                .param(PeopleQueries.utc(clock.instant()))
+                .update();
+        List<UUID> accounts = jdbc.sql("SELECT id FROM person p WHERE (username = :who OR lower(email) = :who) AND "
+                        + ELIGIBLE + " ORDER BY created_at LIMIT :max")
+                .param("who", who)
+                .param("demo", demo.on())
+                .param("max", MAX_ACCOUNTS_PER_ADDRESS)
+                .query(UUID.class)
+                .list();
         people.all(accounts).values().forEach(it -> sendTo(it, browser, to));
     }
 
@@ -98,10 +113,19 @@ public class SignInLinks {
                         INSERT INTO sign_in_link (hash, person, browser, mailed_to, expires_at)
                         SELECT ?, id, ?, sha256(convert_to(email, 'UTF8')), ? FROM person WHERE id = ?
                         """)
-                .params(SecretToken.hash(token), SecretToken.hash(browser), PeopleQueries.utc(clock.instant().plus(LIFETIME)), person.id())
+                .params(
+                        SecretToken.hash(token),
+                        SecretToken.hash(browser),
+                        PeopleQueries.utc(clock.instant().plus(LIFETIME)),
+                        person.id())
                 .update();
         log("identity.sign-in-link-sent", person);
-        mail.write(person.id(), null, "identity.sign-in-link.letter", Map.of("username", person.username()), PATH + "?token=" + token + "&to=" + URLEncoder.encode(to, StandardCharsets.UTF_8));
+        mail.write(
+                person.id(),
+                null,
+                "identity.sign-in-link.letter",
+                Map.of("username", person.username()),
+                PATH + "?token=" + token + "&to=" + URLEncoder.encode(to, StandardCharsets.UTF_8));
     }
 
     /** The person whom the link would sign in. It is not used up, so a mail scanner can open it. */
@@ -114,21 +138,31 @@ public class SignInLinks {
                         SELECT p.id FROM sign_in_link l JOIN person p ON p.id = l.person
                         WHERE l.hash = :hash AND l.browser = :browser AND l.expires_at > :now
                           AND l.mailed_to = sha256(convert_to(p.email, 'UTF8')) AND
-                        """ + ELIGIBLE)
-                .param("hash", SecretToken.hash(token)).param("browser", SecretToken.hash(browser))
-                .param("now", PeopleQueries.utc(clock.instant())).param("demo", demo.on())
-                .query(UUID.class).optional().flatMap(people::find);
+                        """
+                                + ELIGIBLE)
+                .param("hash", SecretToken.hash(token))
+                .param("browser", SecretToken.hash(browser))
+                .param("now", PeopleQueries.utc(clock.instant()))
+                .param("demo", demo.on())
+                .query(UUID.class)
+                .optional()
+                .flatMap(people::find);
     }
 
     /** Uses up all links of the holder. Of two concurrent requests, only one succeeds. */
     @Transactional
     public Optional<PersonView> redeem(String token, String browser) {
-        Optional<PersonView> person = holder(token, browser).filter(it -> jdbc.sql("DELETE FROM sign_in_link WHERE person = ?").param(it.id()).update() > 0);
+        Optional<PersonView> person = holder(token, browser)
+                .filter(it -> jdbc.sql("DELETE FROM sign_in_link WHERE person = ?")
+                                .param(it.id())
+                                .update()
+                        > 0);
         person.ifPresent(it -> log("identity.sign-in-link-used", it));
         return person;
     }
 
     private void log(String event, PersonView person) {
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, event).with("person", person.id().toString()));
+        trail.record(TrailEntry.of(AuditStream.SYSTEM, event)
+                .with("person", person.id().toString()));
     }
 }

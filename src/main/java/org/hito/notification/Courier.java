@@ -30,15 +30,23 @@ class Courier {
 
     private final MailTable mails;
     private final MailReaders readers;
-private final NoticeTable notices;
-private final Kinds kinds;
+    private final NoticeTable notices;
+    private final Kinds kinds;
     private final Optional<MailDoor> door;
     private final Clock clock;
     private volatile boolean serverAway;
 
-    Courier(MailTable mails, MailReaders readers, NoticeTable notices, Kinds kinds, ObjectProvider<MailDoor> door, Clock clock) {
+    Courier(
+            MailTable mails,
+            MailReaders readers,
+            NoticeTable notices,
+            Kinds kinds,
+            ObjectProvider<MailDoor> door,
+            Clock clock) {
         this.mails = mails;
-        this.readers = readers; this.notices = notices; this.kinds = kinds;
+        this.readers = readers;
+        this.notices = notices;
+        this.kinds = kinds;
         this.door = Optional.ofNullable(door.getIfAvailable());
         this.clock = clock;
     }
@@ -83,16 +91,16 @@ private final Kinds kinds;
     }
 
     /** Every mail links to its files, so one that cannot be produced does not hold the mail back. */
-private List<Attachment> attachments(Mail mail) {
-try {
-return mail.person() == null ? List.of() : kinds.attachments(notices.ofMail(mail.id()), mail.person());
-} catch (RuntimeException e) {
-LOG.error("Mail {} is sent without its attachments: {}", mail.id(), Masked.cause(e));
-return List.of();
-}
-}
+    private List<Attachment> attachments(Mail mail) {
+        try {
+            return mail.person() == null ? List.of() : kinds.attachments(notices.ofMail(mail.id()), mail.person());
+        } catch (RuntimeException e) {
+            LOG.error("Mail {} is sent without its attachments: {}", mail.id(), Masked.cause(e));
+            return List.of();
+        }
+    }
 
-/** Once when the server goes away and once when it is back. */
+    /** Once when the server goes away and once when it is back. */
     private void told(boolean away, String reason) {
         if (away != serverAway) {
             serverAway = away;

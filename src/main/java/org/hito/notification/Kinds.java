@@ -37,7 +37,11 @@ class Kinds {
                 .flatMap(it -> it.news(occasion));
     }
 
-List<Attachment> attachments(List<Occasion> occasions, UUID recipient) {
-return occasions.stream().flatMap(occasion -> kinds.stream().filter(it -> it.name().equals(occasion.kind())).flatMap(it -> it.attachments(occasion, recipient).stream())).toList();
-}
+    List<Attachment> attachments(List<Occasion> occasions, UUID recipient) {
+        return occasions.stream()
+                .flatMap(occasion -> kinds.stream()
+                        .filter(it -> it.name().equals(occasion.kind()))
+                        .flatMap(it -> it.attachments(occasion, recipient).stream()))
+                .toList();
+    }
 }

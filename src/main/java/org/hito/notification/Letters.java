@@ -52,7 +52,8 @@ class Letters {
     record Letter(String subject, String plain, String html, @Nullable String calendar) {}
 
     /** One thing told in a letter, as the template shows it. */
-    record Part(String title, String lead, List<Fact> facts, String action, String link, News.@Nullable Agenda agenda) {}
+    record Part(
+            String title, String lead, List<Fact> facts, String action, String link, News.@Nullable Agenda agenda) {}
 
     record Fact(String label, String value) {}
 

@@ -17,7 +17,13 @@ import org.jspecify.annotations.Nullable;
  * @param calendar what calendars take in with it, or null
  * @param agenda set for an invitation to a session
  */
-record News(Set<UUID> readers, String words, Map<String, String> facts, String path, @Nullable CalendarEntry calendar, @Nullable Agenda agenda) {
+record News(
+        Set<UUID> readers,
+        String words,
+        Map<String, String> facts,
+        String path,
+        @Nullable CalendarEntry calendar,
+        @Nullable Agenda agenda) {
 
     /** @param pack the path of the meeting pack */
     record Agenda(List<String> points, String pack) {}

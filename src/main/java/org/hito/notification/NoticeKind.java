@@ -26,6 +26,8 @@ interface NoticeKind {
      */
     Optional<News> news(Occasion occasion);
 
-/** The files for one recipient. They are read when the mail is sent, and are not stored with it. */
-default List<Attachment> attachments(Occasion occasion, UUID recipient) { return List.of(); }
+    /** The files for one recipient. They are read when the mail is sent, and are not stored with it. */
+    default List<Attachment> attachments(Occasion occasion, UUID recipient) {
+        return List.of();
+    }
 }

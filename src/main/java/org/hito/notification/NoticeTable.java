@@ -66,8 +66,12 @@ class NoticeTable {
                 .update();
     }
 
-/** The occasions that a mail reports. */
-List<Occasion> ofMail(UUID mail) {
-return jdbc.sql("SELECT o.* FROM notification_notice n JOIN notification_outbox o ON o.id = n.occasion WHERE n.mail = ? ORDER BY o.at, o.id").param(mail).query(OutboxTable.OCCASION).list();
-}
+    /** The occasions that a mail reports. */
+    List<Occasion> ofMail(UUID mail) {
+        return jdbc.sql(
+                        "SELECT o.* FROM notification_notice n JOIN notification_outbox o ON o.id = n.occasion WHERE n.mail = ? ORDER BY o.at, o.id")
+                .param(mail)
+                .query(OutboxTable.OCCASION)
+                .list();
+    }
 }

@@ -57,11 +57,13 @@ class Outbox {
     }
 
     /** Like {@link #put}, but the person who caused the event is notified too. */
-void putForEveryone(NoticeKind kind, String subject, Map<String, String> facts) {
-if (somewhere && ready) { take(new Taken(new Occasion(UUID.randomUUID(), kind.name(), subject, facts, null, clock.instant()), null)); }
-}
+    void putForEveryone(NoticeKind kind, String subject, Map<String, String> facts) {
+        if (somewhere && ready) {
+            take(new Taken(new Occasion(UUID.randomUUID(), kind.name(), subject, facts, null, clock.instant()), null));
+        }
+    }
 
-private void take(Taken taken) {
+    private void take(Taken taken) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()) {
             throw new IllegalStateException("No transaction to tell of " + taken.occasion.kind() + " in");
         }

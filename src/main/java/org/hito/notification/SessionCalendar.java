@@ -1,8 +1,8 @@
 package org.hito.notification;
 
 import java.time.Clock;
-import java.util.stream.Collectors;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.council.body.Bodies;
 import org.hito.council.session.AgendaStatus;
 import org.hito.council.session.Session;

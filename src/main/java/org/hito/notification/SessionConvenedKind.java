@@ -103,7 +103,10 @@ class SessionConvenedKind implements NoticeKind {
 
     @EventListener
     void on(SessionRelocated event) {
-        outbox.put(this, event.session().toString(), Map.of("status", event.status().name(), RELOCATED, "yes"));
+        outbox.put(
+                this,
+                event.session().toString(),
+                Map.of("status", event.status().name(), RELOCATED, "yes"));
     }
 
     @EventListener
@@ -129,7 +132,10 @@ class SessionConvenedKind implements NoticeKind {
                 .with("before", before(occasion))
                 .with("place", session.place())
                 .with(calendar.entry(session));
-        return Optional.of(cancelled ? news : news.with(new News.Agenda(titles(session), SessionCalendar.path(session) + "/pack.pdf")));
+        return Optional.of(
+                cancelled
+                        ? news
+                        : news.with(new News.Agenda(titles(session), SessionCalendar.path(session) + "/pack.pdf")));
     }
 
     private static String text(boolean cancelled, Set<String> facts) {

@@ -24,69 +24,106 @@ import org.springframework.stereotype.Component;
 @Component
 class SignedMinutesKind implements NoticeKind {
 
-private static final String INITIATIVE = "initiative";
-private static final String OFFICIAL_LANGUAGE = "es";
+    private static final String INITIATIVE = "initiative";
+    private static final String OFFICIAL_LANGUAGE = "es";
 
-private final Outbox outbox;
-private final MinutesList list;
-private final MinutesPaper paper;
-private final MinutesExtracts extracts;
-private final DraftReaders members;
-private final Readers readers;
-private final Bodies bodies;
-private final Initiatives initiatives;
+    private final Outbox outbox;
+    private final MinutesList list;
+    private final MinutesPaper paper;
+    private final MinutesExtracts extracts;
+    private final DraftReaders members;
+    private final Readers readers;
+    private final Bodies bodies;
+    private final Initiatives initiatives;
 
-SignedMinutesKind(Outbox outbox, MinutesList list, MinutesPaper paper, MinutesExtracts extracts, DraftReaders members, Readers readers, Bodies bodies, Initiatives initiatives) {
-this.outbox = outbox; this.list = list; this.paper = paper; this.extracts = extracts; this.members = members; this.readers = readers; this.bodies = bodies; this.initiatives = initiatives; }
+    SignedMinutesKind(
+            Outbox outbox,
+            MinutesList list,
+            MinutesPaper paper,
+            MinutesExtracts extracts,
+            DraftReaders members,
+            Readers readers,
+            Bodies bodies,
+            Initiatives initiatives) {
+        this.outbox = outbox;
+        this.list = list;
+        this.paper = paper;
+        this.extracts = extracts;
+        this.members = members;
+        this.readers = readers;
+        this.bodies = bodies;
+        this.initiatives = initiatives;
+    }
 
-@Override
-public String name() { return "MINUTES_SIGNED"; }
+    @Override
+    public String name() {
+        return "MINUTES_SIGNED";
+    }
 
-@Override
-public int order() { return 71; }
+    @Override
+    public int order() {
+        return 71;
+    }
 
-@EventListener
-void on(MinutesSigned event) {
-String id = event.minutes().toString();
-outbox.putForEveryone(this, id, Map.of());
-extracts.initiatives(list.find(event.minutes()).orElseThrow()).forEach(it -> outbox.putForEveryone(this, id, Map.of(INITIATIVE, it.toString())));
-}
+    @EventListener
+    void on(MinutesSigned event) {
+        String id = event.minutes().toString();
+        outbox.putForEveryone(this, id, Map.of());
+        extracts.initiatives(list.find(event.minutes()).orElseThrow())
+                .forEach(it -> outbox.putForEveryone(this, id, Map.of(INITIATIVE, it.toString())));
+    }
 
-@Override
-public Optional<News> news(Occasion occasion) { return minutes(occasion).map(it -> news(it, occasion)); }
+    @Override
+    public Optional<News> news(Occasion occasion) {
+        return minutes(occasion).map(it -> news(it, occasion));
+    }
 
-/** Somebody who has left the body or the team since the mail was written gets no file. */
-@Override
-public List<Attachment> attachments(Occasion occasion, UUID recipient) {
-return minutes(occasion).filter(it -> news(it, occasion).readers().contains(recipient))
-.map(minutes -> initiative(occasion).map(it -> extracts.print(minutes, it, OFFICIAL_LANGUAGE)).orElseGet(() -> paper.file(minutes, OFFICIAL_LANGUAGE)))
-.map(it -> List.of(new Attachment(it.name(), it.content()))).orElse(List.of());
-}
+    /** Somebody who has left the body or the team since the mail was written gets no file. */
+    @Override
+    public List<Attachment> attachments(Occasion occasion, UUID recipient) {
+        return minutes(occasion)
+                .filter(it -> news(it, occasion).readers().contains(recipient))
+                .map(minutes -> initiative(occasion)
+                        .map(it -> extracts.print(minutes, it, OFFICIAL_LANGUAGE))
+                        .orElseGet(() -> paper.file(minutes, OFFICIAL_LANGUAGE)))
+                .map(it -> List.of(new Attachment(it.name(), it.content())))
+                .orElse(List.of());
+    }
 
-private News news(Minutes minutes, Occasion occasion) {
-MinutesText text = minutes.in(LocaleContextHolder.getLocale().getLanguage());
-return initiative(occasion).map(it -> extract(minutes, it))
-.orElseGet(() -> News.of(recipients(minutes), "notification.minutes-signed", "/minutes/" + minutes.id()))
-.with("title", text.title()).with("body", text.body());
-}
+    private News news(Minutes minutes, Occasion occasion) {
+        MinutesText text = minutes.in(LocaleContextHolder.getLocale().getLanguage());
+        return initiative(occasion)
+                .map(it -> extract(minutes, it))
+                .orElseGet(
+                        () -> News.of(recipients(minutes), "notification.minutes-signed", "/minutes/" + minutes.id()))
+                .with("title", text.title())
+                .with("body", text.body());
+    }
 
-/** Those who get the whole minutes need no extract. */
-private News extract(Minutes minutes, UUID initiative) {
-Set<UUID> team = new HashSet<>(extracts.recipients(minutes, initiative));
-team.removeAll(recipients(minutes));
-return News.of(team, "notification.minutes-extract", "/minutes/" + minutes.id() + "/extracts/" + initiative).with(INITIATIVE, initiatives.get(initiative).name());
-}
+    /** Those who get the whole minutes need no extract. */
+    private News extract(Minutes minutes, UUID initiative) {
+        Set<UUID> team = new HashSet<>(extracts.recipients(minutes, initiative));
+        team.removeAll(recipients(minutes));
+        return News.of(team, "notification.minutes-extract", "/minutes/" + minutes.id() + "/extracts/" + initiative)
+                .with(INITIATIVE, initiatives.get(initiative).name());
+    }
 
-private Set<UUID> recipients(Minutes minutes) {
-Set<UUID> all = new HashSet<>(members.of(minutes));
-all.add(minutes.chair());
-all.add(minutes.secretary());
-Body body = bodies.get(minutes.body());
-if (body.advisory() && body.initiative() != null) { all.addAll(readers.team(body.initiative())); }
-return all;
-}
+    private Set<UUID> recipients(Minutes minutes) {
+        Set<UUID> all = new HashSet<>(members.of(minutes));
+        all.add(minutes.chair());
+        all.add(minutes.secretary());
+        Body body = bodies.get(minutes.body());
+        if (body.advisory() && body.initiative() != null) {
+            all.addAll(readers.team(body.initiative()));
+        }
+        return all;
+    }
 
-private Optional<Minutes> minutes(Occasion occasion) { return list.find(UUID.fromString(occasion.subject())); }
+    private Optional<Minutes> minutes(Occasion occasion) {
+        return list.find(UUID.fromString(occasion.subject()));
+    }
 
-private static Optional<UUID> initiative(Occasion occasion) { return Optional.ofNullable(occasion.facts().get(INITIATIVE)).map(UUID::fromString); }
+    private static Optional<UUID> initiative(Occasion occasion) {
+        return Optional.ofNullable(occasion.facts().get(INITIATIVE)).map(UUID::fromString);
+    }
 }

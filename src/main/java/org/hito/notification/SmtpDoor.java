@@ -74,7 +74,8 @@ class SmtpDoor implements MailDoor {
         }
     }
 
-    private MimeMessage message(Mail mail, Addressee reader, List<Attachment> attachments) throws MessagingException, UnsupportedEncodingException {
+    private MimeMessage message(Mail mail, Addressee reader, List<Attachment> attachments)
+            throws MessagingException, UnsupportedEncodingException {
         InternetAddress from = from();
         MimeMessage message = sender.newMessage();
         message.setFrom(from);
@@ -113,21 +114,23 @@ class SmtpDoor implements MailDoor {
         for (String file : files) {
             content.addBodyPart(calendar(file));
         }
-        for (Attachment attachment : attachments) { content.addBodyPart(pdf(attachment)); }
-return content;
+        for (Attachment attachment : attachments) {
+            content.addBodyPart(pdf(attachment));
+        }
+        return content;
     }
 
-private static MimeBodyPart pdf(Attachment attachment) throws MessagingException {
-MimeBodyPart part = new MimeBodyPart();
-part.setDataHandler(new DataHandler(new ByteArrayDataSource(attachment.content(), "application/pdf")));
-// setFileName would encode the name in the JVM's default charset.
-ParameterList name = new ParameterList();
-name.set("filename", attachment.name(), UTF_8);
-part.setHeader("Content-Disposition", new ContentDisposition(MimeBodyPart.ATTACHMENT, name).toString());
-part.setHeader("Content-Type", "application/pdf");
-part.setHeader("Content-Transfer-Encoding", "base64");
-return part;
-}
+    private static MimeBodyPart pdf(Attachment attachment) throws MessagingException {
+        MimeBodyPart part = new MimeBodyPart();
+        part.setDataHandler(new DataHandler(new ByteArrayDataSource(attachment.content(), "application/pdf")));
+        // setFileName would encode the name in the JVM's default charset.
+        ParameterList name = new ParameterList();
+        name.set("filename", attachment.name(), UTF_8);
+        part.setHeader("Content-Disposition", new ContentDisposition(MimeBodyPart.ATTACHMENT, name).toString());
+        part.setHeader("Content-Type", "application/pdf");
+        part.setHeader("Content-Transfer-Encoding", "base64");
+        return part;
+    }
 
     private static MimeBodyPart calendar(String file) throws MessagingException {
         MimeBodyPart part = new MimeBodyPart();

@@ -19,10 +19,11 @@ import org.springframework.web.util.HtmlUtils;
  */
 final class ArchivalPdf {
 
-private static final String SRGB = "sRGB IEC61966-2.1";
+    private static final String SRGB = "sRGB IEC61966-2.1";
 
-/** PDF/A does not know the PDF/UA identifier, so an extension schema declares it. */
-private static final String XMP = """
+    /** PDF/A does not know the PDF/UA identifier, so an extension schema declares it. */
+    private static final String XMP =
+            """
             <?xpacket begin="\uFEFF" id="W5M0MpCehiHzreSzNTczkc9d"?>
             <x:xmpmeta xmlns:x="adobe:ns:meta/">
              <rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">
@@ -56,17 +57,27 @@ private static final String XMP = """
             </x:xmpmeta>
             <?xpacket end="r"?>""";
 
-private ArchivalPdf() {}
+    private ArchivalPdf() {}
 
-static void complete(PDDocument document, Instant created) throws IOException {
-var info = document.getDocumentInformation();
-String xmp = XMP.formatted(escape(info.getTitle()), escape(info.getSubject()), escape(info.getProducer()), created.truncatedTo(ChronoUnit.SECONDS));
-document.getDocumentCatalog().setMetadata(new PDMetadata(document, new ByteArrayInputStream(xmp.getBytes(StandardCharsets.UTF_8))));
-PDOutputIntent colours = new PDOutputIntent(document, new ByteArrayInputStream(ICC_Profile.getInstance(ColorSpace.CS_sRGB).getData()));
-colours.setInfo(SRGB);
-colours.setOutputConditionIdentifier(SRGB);
-document.getDocumentCatalog().addOutputIntent(colours);
-}
+    static void complete(PDDocument document, Instant created) throws IOException {
+        var info = document.getDocumentInformation();
+        String xmp = XMP.formatted(
+                escape(info.getTitle()),
+                escape(info.getSubject()),
+                escape(info.getProducer()),
+                created.truncatedTo(ChronoUnit.SECONDS));
+        document.getDocumentCatalog()
+                .setMetadata(new PDMetadata(document, new ByteArrayInputStream(xmp.getBytes(StandardCharsets.UTF_8))));
+        PDOutputIntent colours = new PDOutputIntent(
+                document,
+                new ByteArrayInputStream(
+                        ICC_Profile.getInstance(ColorSpace.CS_sRGB).getData()));
+        colours.setInfo(SRGB);
+        colours.setOutputConditionIdentifier(SRGB);
+        document.getDocumentCatalog().addOutputIntent(colours);
+    }
 
-private static String escape(@Nullable String text) { return text == null ? "" : HtmlUtils.htmlEscape(text, StandardCharsets.UTF_8.name()); }
+    private static String escape(@Nullable String text) {
+        return text == null ? "" : HtmlUtils.htmlEscape(text, StandardCharsets.UTF_8.name());
+    }
 }

@@ -83,8 +83,10 @@ public class PdfPrinter {
             printed.getDocumentInformation().setCreationDate(calendar(sheet));
             printed.getDocumentInformation().setModificationDate(calendar(sheet));
             printed.getDocument().getTrailer().setItem(COSName.ID, identifier(sheet));
-            if (sheet.archival()) { ArchivalPdf.complete(printed, sheet.at()); }
-printed.save(bytes);
+            if (sheet.archival()) {
+                ArchivalPdf.complete(printed, sheet.at());
+            }
+            printed.save(bytes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -13,7 +13,10 @@ import java.util.UUID;
  * @param at when it was made, as its properties tell
  * @param archival whether it must also conform to PDF/A-2a
  */
-public record PdfSheet(String template, Map<String, Object> values, Locale language, UUID id, Instant at, boolean archival) {
+public record PdfSheet(
+        String template, Map<String, Object> values, Locale language, UUID id, Instant at, boolean archival) {
 
-public PdfSheet(String template, Map<String, Object> values, Locale language, UUID id, Instant at) { this(template, values, language, id, at, false); }
+    public PdfSheet(String template, Map<String, Object> values, Locale language, UUID id, Instant at) {
+        this(template, values, language, id, at, false);
+    }
 }

@@ -64,7 +64,7 @@ class CouncilOfSevenInBrowserIT {
         there(Map.of("council5", "ABSENT", "council6", "ABSENT", "council3", "SUBSTITUTE", "council4", "REMOTE"));
 
         phone("secretary").open(session).tap("form[action$='/agenda/approve'] button");
-open(1);
+        open(1);
         recuse("council2");
         byKeys("chair");
         conditional("council1", "Firmar el convenio");
@@ -72,7 +72,7 @@ open(1);
         there(Map.of("council5", "IN_PERSON"));
         conditional("substitute", "Sumar dos universidades");
         conditional("council5", "Firmar el convenio");
-count(1);
+        count(1);
 
         open(2);
         for (String member : List.of("chair", "council1", "council2", "council5")) {
@@ -80,7 +80,7 @@ count(1);
             phone(member).page.fill("form.ballot textarea[name=grounds]", "Falta el mapa del cluster.");
             cast(member);
         }
-count(2);
+        count(2);
 
         there(Map.of("council1", "ABSENT", "council3", "ABSENT", "council4", "ABSENT", "council5", "ABSENT"));
         open(3);
@@ -103,17 +103,21 @@ count(2);
         assertThat(words)
                 .contains("Medio de convocatoria Por correo electrónico a cada miembro")
                 .contains("Sesión ordinaria", "de un total de siete", "Los asistentes aprobaron")
-.contains(name("substitute") + " (suplente de " + name("council3") + ")")
-.containsPattern("Presencial, (desde las|de) \\d\\d:\\d\\d")
-.contains("Ausentes " + name("council6"))
-.containsPattern(name("council2") + " \\([^)]*\\) declaró un impedimento")
-.contains("Firmar el convenio", "Sumar dos universidades")
+                .contains(name("substitute") + " (suplente de " + name("council3") + ")")
+                .containsPattern("Presencial, (desde las|de) \\d\\d:\\d\\d")
+                .contains("Ausentes " + name("council6"))
+                .containsPattern(name("council2") + " \\([^)]*\\) declaró un impedimento")
+                .contains("Firmar el convenio", "Sumar dos universidades")
                 .contains("El acta está firmada y no admite cambios.");
-        List<String> outcomes = List.of("Aprobado con un voto a favor y tres condicionados", "Devuelto para ajustes con cuatro votos", "No hubo quórum");
+        List<String> outcomes = List.of(
+                "Aprobado con un voto a favor y tres condicionados",
+                "Devuelto para ajustes con cuatro votos",
+                "No hubo quórum");
         for (int i = 0; i < items.size(); i++) {
             String title = one("SELECT title FROM council_item WHERE id = ?::uuid", String.class, items.get(i));
             assertThat(Paper.tight(words))
-                    .containsSubsequence(Paper.tight("Punto %d. %s".formatted(i + 1, title)), Paper.tight(outcomes.get(i)));
+                    .containsSubsequence(
+                            Paper.tight("Punto %d. %s".formatted(i + 1, title)), Paper.tight(outcomes.get(i)));
         }
     }
 
@@ -165,9 +169,11 @@ count(2);
     }
 
     /** The vote waits for everyone present, so the chair closes it. */
-private void count(int point) { sure(phone("chair").open(session), "form[action$='/items/" + point + "/count'] button"); }
+    private void count(int point) {
+        sure(phone("chair").open(session), "form[action$='/items/" + point + "/count'] button");
+    }
 
-private void recuse(String member) {
+    private void recuse(String member) {
         Visitor visitor = phone(member).open(session).tap("a.go-vote");
         visitor.tap("details.act:has(form[action$='/recusals']) summary");
         visitor.page.fill("#recuse-grounds", "Mi entidad es proveedora de la iniciativa.");

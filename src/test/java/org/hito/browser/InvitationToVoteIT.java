@@ -28,14 +28,29 @@ import org.springframework.context.annotation.Import;
 @Import(Mailbox.class)
 class InvitationToVoteIT {
 
-    @LocalServerPort int port;
-    @Autowired CouncilScene scene;
-    @Autowired SessionClient client;
-    @Autowired Mailbox mailbox;
-    @Autowired NotificationSettings settings;
-    @Autowired MovableClock clock;
-    @Autowired People people;
-    @Autowired As as;
+    @LocalServerPort
+    int port;
+
+    @Autowired
+    CouncilScene scene;
+
+    @Autowired
+    SessionClient client;
+
+    @Autowired
+    Mailbox mailbox;
+
+    @Autowired
+    NotificationSettings settings;
+
+    @Autowired
+    MovableClock clock;
+
+    @Autowired
+    People people;
+
+    @Autowired
+    As as;
 
     @Test
     void aSignedInMemberVotesInThreeTapsFromTheInvitation() {
@@ -44,13 +59,17 @@ class InvitationToVoteIT {
         UUID secretary = scene.secretary(council);
         mailbox.create(member);
         String session = client.convened(secretary, council.body());
-        Mail invitation = mailbox.of(member).stream().filter(it -> it.calendar() != null).findFirst().orElseThrow();
+        Mail invitation = mailbox.of(member).stream()
+                .filter(it -> it.calendar() != null)
+                .findFirst()
+                .orElseThrow();
         assertThat(invitation.plain()).contains("Orden del día:\r\n1. ", client.id(session) + "/pack.pdf");
         clock.moveTo(client.planned(session, secretary));
         client.ok(secretary, post(session + "/attendance"), client.attendance(5, "0", "1", "2", "3", "4"));
         client.ok(secretary, post(session + "/items/1/open"), "{}");
 
-        try (Visitor phone = Visitor.withSession(port, Screen.PHONE, as.session(people.find(member).orElseThrow().username()))) {
+        try (Visitor phone = Visitor.withSession(
+                port, Screen.PHONE, as.session(people.find(member).orElseThrow().username()))) {
             String origin = phone.open("/me").page.url().replaceFirst("/me.*", "");
             phone.page.navigate("about:blank");
             phone.page.setContent(invitation.html().replace(settings.publicUrl(), origin));
@@ -60,7 +79,12 @@ class InvitationToVoteIT {
             phone.page.locator("input[name=vote][value=APPROVE]").check();
             phone.press("form.ballot button.btn-primary");
 
-            assertThat(scene.last(council).seatFor(member).orElseThrow().counted().vote()).isEqualTo(Vote.APPROVE);
+            assertThat(scene.last(council)
+                            .seatFor(member)
+                            .orElseThrow()
+                            .counted()
+                            .vote())
+                    .isEqualTo(Vote.APPROVE);
             phone.mustBeSound();
         }
     }

@@ -5,21 +5,21 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
-import org.hito.testing.HitoTest;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.hito.council.minutes.MinutesScene;
 import com.google.gson.JsonObject;
 import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.options.ColorScheme;
 import java.util.UUID;
 import org.hito.browser.Visitor.Screen;
+import org.hito.council.minutes.MinutesScene;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.TestPeople;
 import org.hito.testing.As;
+import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.MediaType;
 import org.springframework.test.web.servlet.MockMvc;
@@ -43,7 +43,8 @@ class PasskeyInBrowserIT {
     @Autowired
     MockMvc mvc;
 
-@Autowired MinutesScene minutes;
+    @Autowired
+    MinutesScene minutes;
 
     @Test
     void aPasskeyIsMadeShownAndTakenAwayWhenTheDeviceIsLost() throws Exception {
@@ -102,31 +103,32 @@ class PasskeyInBrowserIT {
     }
 
     @Test
-void aPasskeyFromBeforeTheSignInSignsMinutes() {
-PersonView secretary = people.withPassword("acta-" + UUID.randomUUID(), PASSWORD, Role.SECRETARY);
-String page = minutes.awaitingSignatureOf(secretary.id());
-try (Visitor visitor = withDevice(Screen.DESK)) {
-visitor.signIn(secretary.username(), PASSWORD);
-visitor.open("/me/passkeys").page.fill("#label", "Mi teléfono");
-visitor.press("form[data-passkey] button");
-visitor.page.waitForSelector(".lines");
-assertThat(visitor.open(page).text()).doesNotContain("Confirmar con mi llave");
-visitor.signOut();
-visitor.signIn(secretary.username(), PASSWORD);
-visitor.press("form[data-passkey] button");
-visitor.page.waitForURL(url -> url.endsWith(port + "/"));
+    void aPasskeyFromBeforeTheSignInSignsMinutes() {
+        PersonView secretary = people.withPassword("acta-" + UUID.randomUUID(), PASSWORD, Role.SECRETARY);
+        String page = minutes.awaitingSignatureOf(secretary.id());
+        try (Visitor visitor = withDevice(Screen.DESK)) {
+            visitor.signIn(secretary.username(), PASSWORD);
+            visitor.open("/me/passkeys").page.fill("#label", "Mi teléfono");
+            visitor.press("form[data-passkey] button");
+            visitor.page.waitForSelector(".lines");
+            assertThat(visitor.open(page).text()).doesNotContain("Confirmar con mi llave");
+            visitor.signOut();
+            visitor.signIn(secretary.username(), PASSWORD);
+            visitor.press("form[data-passkey] button");
+            visitor.page.waitForURL(url -> url.endsWith(port + "/"));
 
-visitor.open(page).press("#sign a.btn");
-visitor.mustBeSound();
-visitor.press("form[data-passkey] button");
-visitor.page.waitForSelector("#sign .notice");
-visitor.press("#sign form button");
+            visitor.open(page).press("#sign a.btn");
+            visitor.mustBeSound();
+            visitor.press("form[data-passkey] button");
+            visitor.page.waitForSelector("#sign .notice");
+            visitor.press("#sign form button");
 
-assertThat(visitor.text()).contains("Su firma quedó registrada", "Identidad confirmada con llave de acceso");
-}
-}
+            assertThat(visitor.text())
+                    .contains("Su firma quedó registrada", "Identidad confirmada con llave de acceso");
+        }
+    }
 
-private void demand(String value) throws Exception {
+    private void demand(String value) throws Exception {
         mvc.perform(put("/api/community/PASSKEYS")
                         .contentType(MediaType.APPLICATION_JSON)
                         .content("{\"value\":\"" + value + "\"}")

@@ -147,15 +147,24 @@ class SessionOfTenInBrowserIT {
                         "9. Calendario",
                         "10. Convenio marco"));
         assertThat(point(words, 1)).contains("Aprobado", "cinco votos a favor");
-assertThat(point(words, 2)).contains("Aprobado con tres votos a favor.", "Votaron a favor member1, member2 y member3.");
-assertThat(point(words, 3)).contains("Devuelto para ajustes", "Votaron por la devolución member0, member1 y member2.");
-assertThat(point(words, 4)).contains("Aprobado con tres", "Votaron a favor member0, member3 y member4.");
-assertThat(point(words, 5)).contains("eligió: Itagüí.", "tres votos por Itagüí, un voto por Plaza Mayor y un voto por Rionegro", "Por Itagüí votaron member0, member1 y member3.");
-assertThat(point(words, 6)).contains("a cargo de Ana Gómez", "El Consejo se dio por informado.");
-assertThat(point(words, 7)).contains("Aprobado sin objeciones");
-assertThat(point(words, 8)).contains("Aprobado con cuatro votos a favor y uno en contra. La votación fue secreta.").doesNotContain("member");
-assertThat(point(words, 9)).contains("Aprobado con tres", "Votaron a favor member0, member1 y member2.");
-assertThat(between(words, "Punto 10.", "Cierre")).contains("No hubo quórum", "dos estaban presentes", "El quórum era de tres.");
+        assertThat(point(words, 2))
+                .contains("Aprobado con tres votos a favor.", "Votaron a favor member1, member2 y member3.");
+        assertThat(point(words, 3))
+                .contains("Devuelto para ajustes", "Votaron por la devolución member0, member1 y member2.");
+        assertThat(point(words, 4)).contains("Aprobado con tres", "Votaron a favor member0, member3 y member4.");
+        assertThat(point(words, 5))
+                .contains(
+                        "eligió: Itagüí.",
+                        "tres votos por Itagüí, un voto por Plaza Mayor y un voto por Rionegro",
+                        "Por Itagüí votaron member0, member1 y member3.");
+        assertThat(point(words, 6)).contains("a cargo de Ana Gómez", "El Consejo se dio por informado.");
+        assertThat(point(words, 7)).contains("Aprobado sin objeciones");
+        assertThat(point(words, 8))
+                .contains("Aprobado con cuatro votos a favor y uno en contra. La votación fue secreta.")
+                .doesNotContain("member");
+        assertThat(point(words, 9)).contains("Aprobado con tres", "Votaron a favor member0, member1 y member2.");
+        assertThat(between(words, "Punto 10.", "Cierre"))
+                .contains("No hubo quórum", "dos estaban presentes", "El quórum era de tres.");
     }
 
     private static String point(String words, int number) {

@@ -26,10 +26,13 @@ class EntryKeysTest {
     void everyKeyHasAWord() throws IOException {
         Properties words = new Properties();
         try (Stream<Path> bundles = Files.list(Path.of("src/main/resources/i18n"))) {
-for (Path bundle : bundles.filter(it -> !it.toString().endsWith("_en.properties")).toList()) {
-try (Reader texts = Files.newBufferedReader(bundle)) { words.load(texts); }
-}
-}
+            for (Path bundle : bundles.filter(it -> !it.toString().endsWith("_en.properties"))
+                    .toList()) {
+                try (Reader texts = Files.newBufferedReader(bundle)) {
+                    words.load(texts);
+                }
+            }
+        }
         Set<String> entered = new TreeSet<>();
         try (Stream<Path> classes = Files.walk(Path.of("src/main/java"))) {
             for (Path file :

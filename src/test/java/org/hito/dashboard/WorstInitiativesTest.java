@@ -1,5 +1,8 @@
 package org.hito.dashboard;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
@@ -17,8 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.test.web.servlet.MockMvc;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
 /** Pages that show only a few initiatives choose them by status. */
 @HitoTest
@@ -42,15 +43,20 @@ class WorstInitiativesTest {
 
     @Test
     void an_overdue_initiative_is_shown_although_its_name_comes_last() {
-        Community.Council council = community.council(BodyKind.PROMOTER_COUNCIL, "Consejo " + UUID.randomUUID(), 3, CouncilRule.SIMPLE);
+        Community.Council council =
+                community.council(BodyKind.PROMOTER_COUNCIL, "Consejo " + UUID.randomUUID(), 3, CouncilRule.SIMPLE);
         UUID director = community.person("director", "DIRECTOR");
         for (int i = 1; i <= 9; i++) {
-            register(director, council.body(), "Alimentos " + i, calendar.today().plusYears(1));
+            register(
+                    director, council.body(), "Alimentos " + i, calendar.today().plusYears(1));
         }
         register(director, council.body(), "Zapatos", calendar.today().minusMonths(2));
 
         for (String path : List.of("/", "/councils")) {
-            assertThat(Answer.of(mvc, 200, get(path).with(as.visitor(council.members().get(1)))))
+            assertThat(Answer.of(
+                            mvc,
+                            200,
+                            get(path).with(as.visitor(council.members().get(1)))))
                     .as(path)
                     .contains("Zapatos", "Alimentos 7")
                     .doesNotContain("Alimentos 8");
@@ -58,7 +64,11 @@ class WorstInitiativesTest {
     }
 
     private void register(UUID director, UUID body, String name, LocalDate due) {
-        Registration registration = new Registration(name, "2710", "Motores", "Antioquia", List.of(due, due, due, due), body, null, null, false);
-        community.as(director, () -> community.inTransaction(() -> initiatives.change(initiatives.register(registration, director).id(), it -> it.enter(Phase.MOBILISATION))));
+        Registration registration = new Registration(
+                name, "2710", "Motores", "Antioquia", List.of(due, due, due, due), body, null, null, false);
+        community.as(
+                director,
+                () -> community.inTransaction(() -> initiatives.change(
+                        initiatives.register(registration, director).id(), it -> it.enter(Phase.MOBILISATION))));
     }
 }

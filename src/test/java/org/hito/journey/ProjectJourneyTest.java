@@ -199,9 +199,17 @@ class ProjectJourneyTest extends InitiativeJourney {
         vote(id, "RETURN");
         workUntilTheCouncilHasIt(id);
 
-        String page = mvc.perform(get("/rounds/" + player.newestRound(initiative)).with(as.visitor("chair"))).andReturn().getResponse().getContentAsString();
+        String page = mvc.perform(
+                        get("/rounds/" + player.newestRound(initiative)).with(as.visitor("chair")))
+                .andReturn()
+                .getResponse()
+                .getContentAsString();
 
-        assertThat(page).containsSubsequence("Observaciones de la decisión anterior", "Razones del consejo por escrito", "Cambios desde la presentación anterior");
+        assertThat(page)
+                .containsSubsequence(
+                        "Observaciones de la decisión anterior",
+                        "Razones del consejo por escrito",
+                        "Cambios desde la presentación anterior");
         vote(id, "APPROVE");
     }
 

@@ -105,7 +105,8 @@ class InvitedPeopleTest {
         mvc.perform(post("/new-password")
                         .with(csrf())
                         .param("token", link.substring(link.indexOf('=') + 1))
-                        .param("password", "otra puerta abierta")).andExpect(redirectedUrl("/"));
+                        .param("password", "otra puerta abierta"))
+                .andExpect(redirectedUrl("/"));
         mvc.perform(post("/sign-in").with(csrf()).param("username", mail).param("password", PASSWORD))
                 .andExpect(status().isUnauthorized());
 

@@ -45,14 +45,29 @@ class SignInByMailTest {
     private static final String PAGE = "/decisions?q=sede&after=1";
     private static final Pattern LINK = Pattern.compile("/(?:sign-in/link|new-password)\\?token=([\\w-]+)&to=(\\S+)");
 
-    @Autowired MockMvc mvc;
-    @Autowired As as;
-    @Autowired Community community;
-    @Autowired TestDoor door;
-    @Autowired MailRounds rounds;
-    @Autowired ForgottenPassword forgotten;
-    @Autowired JdbcClient jdbc;
-    @Autowired MovableClock clock;
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    Community community;
+
+    @Autowired
+    TestDoor door;
+
+    @Autowired
+    MailRounds rounds;
+
+    @Autowired
+    ForgottenPassword forgotten;
+
+    @Autowired
+    JdbcClient jdbc;
+
+    @Autowired
+    MovableClock clock;
 
     private UUID member;
 
@@ -74,11 +89,13 @@ class SignInByMailTest {
         Matcher link = link(member);
 
         assertThat(send(get(URI.create(link.group()))).getStatus()).isEqualTo(404);
-        assertThat(send(get(URI.create(link.group())).cookie(browser)).getContentAsString()).contains("Ingresar como");
+        assertThat(send(get(URI.create(link.group())).cookie(browser)).getContentAsString())
+                .contains("Ingresar como");
         MockHttpServletResponse signedIn = confirm(link, browser);
 
         assertThat(signedIn.getRedirectedUrl()).isEqualTo(PAGE);
-        assertThat(send(get("/me").cookie(signedIn.getCookie("SESSION"))).getContentAsString()).contains(member.toString());
+        assertThat(send(get("/me").cookie(signedIn.getCookie("SESSION"))).getContentAsString())
+                .contains(member.toString());
         assertThat(confirm(link, browser).getStatus()).isEqualTo(404);
     }
 
@@ -92,7 +109,14 @@ class SignInByMailTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"expired", "switched off", "{\"enabled\":false}", "{\"roles\":[\"AUDITOR\"]}", "{\"email\":\"new@camara.example\"}"})
+    @ValueSource(
+            strings = {
+                "expired",
+                "switched off",
+                "{\"enabled\":false}",
+                "{\"roles\":[\"AUDITOR\"]}",
+                "{\"email\":\"new@camara.example\"}"
+            })
     void a_link_stops_working(String change) throws Exception {
         Cookie browser = request(member);
         Matcher link = link(member);
@@ -107,7 +131,9 @@ class SignInByMailTest {
 
     @Test
     void administrators_auditors_and_provider_only_accounts_get_the_same_answer_and_no_link() throws Exception {
-        jdbc.sql("UPDATE person SET password_hash = NULL WHERE id = ?").param(member).update();
+        jdbc.sql("UPDATE person SET password_hash = NULL WHERE id = ?")
+                .param(member)
+                .update();
 
         for (UUID person : List.of(member, account("ADMINISTRATOR"), account("AUDITOR"), UUID.randomUUID())) {
             assertThat(request(person)).isNotNull();
@@ -129,26 +155,37 @@ class SignInByMailTest {
 
     @Test
     void a_password_reset_signs_in_and_returns_to_the_page() throws Exception {
-        assertThat(send(get("/sign-in").param("to", "/decisions")).getContentAsString()).contains("/forgotten-password?to=%2Fdecisions");
+        assertThat(send(get("/sign-in").param("to", "/decisions")).getContentAsString())
+                .contains("/forgotten-password?to=%2Fdecisions");
         forgotten.ask(address(member), PAGE, member.toString()).join();
 
-        MockHttpServletResponse signedIn = send(form("/new-password", link(member)).param("password", "otra puerta abierta"));
+        MockHttpServletResponse signedIn =
+                send(form("/new-password", link(member)).param("password", "otra puerta abierta"));
 
         assertThat(signedIn.getRedirectedUrl()).isEqualTo(PAGE);
-        assertThat(send(get("/me").cookie(signedIn.getCookie("SESSION"))).getStatus()).isEqualTo(200);
+        assertThat(send(get("/me").cookie(signedIn.getCookie("SESSION"))).getStatus())
+                .isEqualTo(200);
     }
 
     @ParameterizedTest
-    @CsvSource({"http://localhost/councils, /sign-in?to=%2Fcouncils", "http://localhost.example/x, /sign-in", "http://localhost//example.org, /sign-in"})
-    void a_form_sent_after_the_session_expired_returns_to_its_page_on_this_site_only(String referrer, String signIn) throws Exception {
-        MockHttpServletRequestBuilder ballot = post("/rounds/" + member + "/ballot").with(csrf()).header("Referer", referrer);
+    @CsvSource({
+        "http://localhost/councils, /sign-in?to=%2Fcouncils",
+        "http://localhost.example/x, /sign-in",
+        "http://localhost//example.org, /sign-in"
+    })
+    void a_form_sent_after_the_session_expired_returns_to_its_page_on_this_site_only(String referrer, String signIn)
+            throws Exception {
+        MockHttpServletRequestBuilder ballot =
+                post("/rounds/" + member + "/ballot").with(csrf()).header("Referer", referrer);
 
         assertThat(send(ballot).getRedirectedUrl()).isEqualTo(signIn);
     }
 
     private UUID account(String role) {
         UUID person = community.person("member", role);
-        jdbc.sql("UPDATE person SET email = ?, password_hash = 'unused' WHERE id = ?").params(address(person), person).update();
+        jdbc.sql("UPDATE person SET email = ?, password_hash = 'unused' WHERE id = ?")
+                .params(address(person), person)
+                .update();
         return person;
     }
 
@@ -157,9 +194,14 @@ class SignInByMailTest {
     }
 
     private Cookie request(UUID person) throws Exception {
-        MockHttpServletResponse sent = send(post("/sign-in/link").with(csrf()).remoteAddress(person.toString()).param("username", address(person)).param("to", PAGE));
+        MockHttpServletResponse sent = send(post("/sign-in/link")
+                .with(csrf())
+                .remoteAddress(person.toString())
+                .param("username", address(person))
+                .param("to", PAGE));
         assertThat(sent.getRedirectedUrl()).startsWith("/sign-in/link?sent=true");
-        assertThat(ForkJoinPool.commonPool().awaitQuiescence(1, TimeUnit.MINUTES)).isTrue();
+        assertThat(ForkJoinPool.commonPool().awaitQuiescence(1, TimeUnit.MINUTES))
+                .isTrue();
         return sent.getCookie("sign_in_browser");
     }
 
@@ -169,7 +211,11 @@ class SignInByMailTest {
     }
 
     private Matcher link(UUID person) {
-        return mails(person).stream().map(LINK::matcher).filter(Matcher::find).findFirst().orElseThrow();
+        return mails(person).stream()
+                .map(LINK::matcher)
+                .filter(Matcher::find)
+                .findFirst()
+                .orElseThrow();
     }
 
     private MockHttpServletResponse confirm(Matcher link, Cookie browser) throws Exception {
@@ -177,7 +223,10 @@ class SignInByMailTest {
     }
 
     private static MockHttpServletRequestBuilder form(String path, Matcher link) {
-        return post(path).with(csrf()).param("token", link.group(1)).param("to", URLDecoder.decode(link.group(2), StandardCharsets.UTF_8));
+        return post(path)
+                .with(csrf())
+                .param("token", link.group(1))
+                .param("to", URLDecoder.decode(link.group(2), StandardCharsets.UTF_8));
     }
 
     private MockHttpServletResponse send(MockHttpServletRequestBuilder request) throws Exception {
@@ -189,6 +238,7 @@ class SignInByMailTest {
     }
 
     private void administer(MockHttpServletRequestBuilder request, String json) {
-        Answer.of(mvc, 200, request.contentType("application/json").content(json).with(as.person("admin")));
+        Answer.of(
+                mvc, 200, request.contentType("application/json").content(json).with(as.person("admin")));
     }
 }

@@ -138,9 +138,9 @@ class SmtpIT {
     ObjectProvider<MailDoor> doors;
 
     @Autowired
-MinutesPaper minutesPaper;
+    MinutesPaper minutesPaper;
 
-private Optional<GreenMail> server = Optional.empty();
+    private Optional<GreenMail> server = Optional.empty();
 
     @DynamicPropertySource
     static void port(DynamicPropertyRegistry registry) {
@@ -504,45 +504,66 @@ private Optional<GreenMail> server = Optional.empty();
     }
 
     @Test
-void members_get_the_signed_minutes_and_the_team_gets_its_extract() throws Exception {
-GreenMail smtp = started();
-Council council = scene.council(3);
-UUID chair = council.members().get(0);
-UUID secretary = scene.person("secretary", "SECRETARY");
-Before before = scene.called(council, "M1 Añoranza");
-scene.approve(before, 0);
-scene.approve(before, 1);
-String username = jdbc.queryForObject("SELECT username FROM person WHERE id = ?", String.class, secretary);
-UUID id = scene.as(chair, () -> runner.run(TellWrittenVote.class, Target.of(scene.round(before).id()), new SentVote(username, null))).id();
-scene.run(chair, () -> runner.run(ApproveMinutes.class, Target.of(id)));
-sign(secretary, id);
-rounds.round();
-smtp.purgeEmailFromAllMailboxes();
+    void members_get_the_signed_minutes_and_the_team_gets_its_extract() throws Exception {
+        GreenMail smtp = started();
+        Council council = scene.council(3);
+        UUID chair = council.members().get(0);
+        UUID secretary = scene.person("secretary", "SECRETARY");
+        Before before = scene.called(council, "M1 Añoranza");
+        scene.approve(before, 0);
+        scene.approve(before, 1);
+        String username = jdbc.queryForObject("SELECT username FROM person WHERE id = ?", String.class, secretary);
+        UUID id = scene.as(
+                        chair,
+                        () -> runner.run(
+                                TellWrittenVote.class,
+                                Target.of(scene.round(before).id()),
+                                new SentVote(username, null)))
+                .id();
+        scene.run(chair, () -> runner.run(ApproveMinutes.class, Target.of(id)));
+        sign(secretary, id);
+        rounds.round();
+        smtp.purgeEmailFromAllMailboxes();
 
-sign(chair, id);
-rounds.round();
+        sign(chair, id);
+        rounds.round();
 
-assertThat(recipients(smtp)).containsExactlyInAnyOrderElementsOf(addresses(List.of(chair, council.members().get(1), council.members().get(2), secretary, council.director(), council.professional())));
-var minutes = attachment(smtp, council.members().get(2));
-assertThat(minutes.getFileName()).startsWith("Acta núm. 1 - Consejo").endsWith(".pdf");
-assertThat(minutes.getInputStream()).hasBinaryContent(minutesPaper.of(minutesList.find(id).orElseThrow(), "es"));
-assertThat(Paper.text(attachment(smtp, council.director()).getInputStream().readAllBytes())).contains("Extracto", "M1 Añoranza", "Aprobado con dos votos a favor.");
-}
+        assertThat(recipients(smtp))
+                .containsExactlyInAnyOrderElementsOf(addresses(List.of(
+                        chair,
+                        council.members().get(1),
+                        council.members().get(2),
+                        secretary,
+                        council.director(),
+                        council.professional())));
+        var minutes = attachment(smtp, council.members().get(2));
+        assertThat(minutes.getFileName()).startsWith("Acta núm. 1 - Consejo").endsWith(".pdf");
+        assertThat(minutes.getInputStream())
+                .hasBinaryContent(minutesPaper.of(minutesList.find(id).orElseThrow(), "es"));
+        assertThat(Paper.text(
+                        attachment(smtp, council.director()).getInputStream().readAllBytes()))
+                .contains("Extracto", "M1 Añoranza", "Aprobado con dos votos a favor.");
+    }
 
-private void sign(UUID person, UUID minutes) {
-String password = "correct horse battery";
-jdbc.update("UPDATE person SET password_hash = ? WHERE id = ?", new BCryptPasswordEncoder(4).encode(password), person);
-scene.run(person, () -> runner.run(SignMinutes.class, Target.of(minutes), new SentSignature(password, "Conforme", null)));
-}
+    private void sign(UUID person, UUID minutes) {
+        String password = "correct horse battery";
+        jdbc.update(
+                "UPDATE person SET password_hash = ? WHERE id = ?",
+                new BCryptPasswordEncoder(4).encode(password),
+                person);
+        scene.run(
+                person,
+                () -> runner.run(SignMinutes.class, Target.of(minutes), new SentSignature(password, "Conforme", null)));
+    }
 
-private static MimeBodyPart attachment(GreenMail smtp, UUID person) throws Exception {
-MimeMessage mail = smtp.getReceivedMessages()[recipients(smtp).indexOf(NotificationScene.address(person))];
-MimeMultipart parts = (MimeMultipart) mail.getContent();
-assertThat(parts.getCount()).isEqualTo(2);
-return (MimeBodyPart) parts.getBodyPart(1);
-}
+    private static MimeBodyPart attachment(GreenMail smtp, UUID person) throws Exception {
+        MimeMessage mail = smtp.getReceivedMessages()[recipients(smtp).indexOf(NotificationScene.address(person))];
+        MimeMultipart parts = (MimeMultipart) mail.getContent();
+        assertThat(parts.getCount()).isEqualTo(2);
+        return (MimeBodyPart) parts.getBodyPart(1);
+    }
 
-private static List<String> recipients(GreenMail smtp) {
+    private static List<String> recipients(GreenMail smtp) {
         return Arrays.stream(smtp.getReceivedMessages())
                 .map(it -> {
                     try {

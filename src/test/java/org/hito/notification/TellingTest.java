@@ -150,7 +150,11 @@ class TellingTest {
         happens(new MinutesDrafted(minutes, council.body()));
         happens(new MinutesApproved(minutes, council.body()));
         rounds.round();
-        assertThat(door.to(secretary)).extracting(Mail::subject).singleElement().asString().startsWith("Acta núm. 1 por firmar: Consejo");
+        assertThat(door.to(secretary))
+                .extracting(Mail::subject)
+                .singleElement()
+                .asString()
+                .startsWith("Acta núm. 1 por firmar: Consejo");
         assertThat(door.gone).hasSize(3);
     }
 
@@ -299,7 +303,8 @@ class TellingTest {
 
         scene.run(
                 council.members().get(0),
-                () -> runner.run(MoveSession.class, Target.of(session), new SentMove(null, null, "Sala 9", null, null)));
+                () -> runner.run(
+                        MoveSession.class, Target.of(session), new SentMove(null, null, "Sala 9", null, null)));
         rounds.round();
 
         assertThat(door.to(member)).hasSize(2).last().satisfies(mail -> {

@@ -23,18 +23,17 @@ public final class PdfUa {
     private PdfUa() {}
 
     public static void mustHold(byte[] pdf) throws IOException {
-validate(pdf, PDFAFlavour.PDFUA_1);
-}
+        validate(pdf, PDFAFlavour.PDFUA_1);
+    }
 
-/** Validates a file against PDF/A-2a as well. */
-public static void mustBeArchival(byte[] pdf) throws IOException {
-mustHold(pdf);
-validate(pdf, PDFAFlavour.PDFA_2_A);
-}
+    /** Validates a file against PDF/A-2a as well. */
+    public static void mustBeArchival(byte[] pdf) throws IOException {
+        mustHold(pdf);
+        validate(pdf, PDFAFlavour.PDFA_2_A);
+    }
 
-private static void validate(byte[] pdf, PDFAFlavour flavour) throws IOException {
-        try (PDFAParser parser =
-                        Foundries.defaultInstance().createParser(new ByteArrayInputStream(pdf), flavour);
+    private static void validate(byte[] pdf, PDFAFlavour flavour) throws IOException {
+        try (PDFAParser parser = Foundries.defaultInstance().createParser(new ByteArrayInputStream(pdf), flavour);
                 PDFAValidator validator = Foundries.defaultInstance().createValidator(flavour, false)) {
             ValidationResult result = validator.validate(parser);
             assertThat(result.getTestAssertions().stream()

@@ -82,7 +82,7 @@ class PapersOfProof {
                         papers.addAll(dossier(it, seals.dossiers.get(it.item().toString()))));
         scope.minutes().forEach(it -> papers.addAll(minutes(it, records)));
         scope.minutes().stream().filter(ToldMinutes::hasAnnex).forEach(it -> papers.add(annex(it)));
-List<Paper> files = files(seals);
+        List<Paper> files = files(seals);
         papers.addAll(given.of(seals.given, files));
         papers.addAll(goneDossiers(scope, seals));
         papers.addAll(files);
@@ -169,12 +169,22 @@ List<Paper> files = files(seals);
     }
 
     /** A readable copy of the voting log, whose text is sealed with the minutes. */
-private Paper annex(ToldMinutes minutes) {
-return new Paper("minutes/" + minutes.id() + "-annex.es.pdf", MINUTES, () -> say("council.minutes.annex.title", whole(minutes).in(LocaleContextHolder.getLocale().getLanguage()).title()),
-Home.of(AuditStream.body(minutes.body())), Map.of(), null, () -> minutesPaper.annex(whole(minutes), "es").content());
-}
+    private Paper annex(ToldMinutes minutes) {
+        return new Paper(
+                "minutes/" + minutes.id() + "-annex.es.pdf",
+                MINUTES,
+                () -> say(
+                        "council.minutes.annex.title",
+                        whole(minutes)
+                                .in(LocaleContextHolder.getLocale().getLanguage())
+                                .title()),
+                Home.of(AuditStream.body(minutes.body())),
+                Map.of(),
+                null,
+                () -> minutesPaper.annex(whole(minutes), "es").content());
+    }
 
-private Minutes whole(ToldMinutes minutes) {
+    private Minutes whole(ToldMinutes minutes) {
         return minutesList.find(minutes.id()).orElseThrow();
     }
 

@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
 record ToldMinutes(UUID id, UUID body, @Nullable String checkpoint, boolean hasAnnex) {
 
     static ToldMinutes of(Minutes minutes) {
-        return new ToldMinutes(minutes.id(), minutes.body(), minutes.checkpoint(), !minutes.spanish().annex().isEmpty());
+        return new ToldMinutes(
+                minutes.id(),
+                minutes.body(),
+                minutes.checkpoint(),
+                !minutes.spanish().annex().isEmpty());
     }
 }

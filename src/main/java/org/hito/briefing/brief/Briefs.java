@@ -38,7 +38,13 @@ public class Briefs {
     private final PreviousDecision previousDecision;
     private final BriefTexts texts;
 
-    Briefs(List<SubmissionReader> readers, RoundList rounds, InitiativeHealth health, Consultations consultations, PreviousDecision previousDecision, BriefTexts texts) {
+    Briefs(
+            List<SubmissionReader> readers,
+            RoundList rounds,
+            InitiativeHealth health,
+            Consultations consultations,
+            PreviousDecision previousDecision,
+            BriefTexts texts) {
         this.readers = readers;
         this.rounds = rounds;
         this.health = health;
@@ -55,7 +61,8 @@ public class Briefs {
             return new Brief(List.of(), filled(previousDecision.of(item, null)), null);
         }
         Optional<Facts> facts = facts(item, initiative);
-        Optional<Health> status = Optional.ofNullable(health.of(List.of(initiative)).get(initiative));
+        Optional<Health> status =
+                Optional.ofNullable(health.of(List.of(initiative)).get(initiative));
         List<Line> amounts = new ArrayList<>(facts.map(Facts::amounts).orElse(List.of()));
         if (item.kind() != ItemKind.PROJECT) {
             status.ifPresent(it -> it.money().forEach(money -> amounts.add(funds(money))));
@@ -63,10 +70,15 @@ public class Briefs {
         List<Section> summary = List.of(
                 section("brief.amounts", amounts),
                 section("brief.risks", facts.map(this::risks).orElse(List.of())),
-                section("brief.opinion", facts.map(it -> opinion(initiative, it)).orElse(List.of())),
+                section(
+                        "brief.opinion",
+                        facts.map(it -> opinion(initiative, it)).orElse(List.of())),
                 section("brief.status", status.map(this::status).orElse(List.of())));
         Previous previous = facts.map(Facts::previous).orElse(null);
-        return new Brief(filled(summary), filled(previousDecision.of(item, previous)), previous == null ? null : previous.changes());
+        return new Brief(
+                filled(summary),
+                filled(previousDecision.of(item, previous)),
+                previous == null ? null : previous.changes());
     }
 
     private Optional<Facts> facts(Item item, UUID initiative) {
@@ -122,24 +134,39 @@ public class Briefs {
                 lines.addAll(0, given);
             }
         }
-        lines.add(0, Line.of(texts.get("brief.opinion.count", request.given(), request.advisers().size(), String.join(" ", counts))));
+        lines.add(
+                0,
+                Line.of(texts.get(
+                        "brief.opinion.count",
+                        request.given(),
+                        request.advisers().size(),
+                        String.join(" ", counts))));
         return lines;
     }
 
     private List<Line> status(Health status) {
         String dimensions = status.dimensions().stream()
                 .filter(it -> it.level().needsAttention())
-                .map(it -> texts.get("health.dimension." + it.name()) + " (" + texts.get("health.level." + it.level()).toLowerCase(Locale.ROOT) + ")")
+                .map(it -> texts.get("health.dimension." + it.name()) + " ("
+                        + texts.get("health.level." + it.level()).toLowerCase(Locale.ROOT) + ")")
                 .collect(Collectors.joining(", "));
-        Line overall = Line.of(texts.get("health.level." + status.overall()), dimensions.isEmpty() ? texts.get("brief.status.clear") : dimensions);
-        return Stream.concat(Stream.of(overall), status.reasons().stream().map(it -> Line.of(it.text()))).toList();
+        Line overall = Line.of(
+                texts.get("health.level." + status.overall()),
+                dimensions.isEmpty() ? texts.get("brief.status.clear") : dimensions);
+        return Stream.concat(Stream.of(overall), status.reasons().stream().map(it -> Line.of(it.text())))
+                .toList();
     }
 
     private Section section(String key, List<Line> lines) {
         Stream<Line> shown = lines.stream()
                 .limit(MAX_LINES)
-                .map(it -> new Line(it.label(), BriefTexts.shorten(it.text(), MAX_LINE_LENGTH), BriefTexts.shorten(it.note(), MAX_LINE_LENGTH)));
-        Stream<Line> rest = lines.size() > MAX_LINES ? Stream.of(Line.of(texts.get("brief.more", lines.size() - MAX_LINES))) : Stream.empty();
+                .map(it -> new Line(
+                        it.label(),
+                        BriefTexts.shorten(it.text(), MAX_LINE_LENGTH),
+                        BriefTexts.shorten(it.note(), MAX_LINE_LENGTH)));
+        Stream<Line> rest = lines.size() > MAX_LINES
+                ? Stream.of(Line.of(texts.get("brief.more", lines.size() - MAX_LINES)))
+                : Stream.empty();
         return new Section(texts.get(key), Stream.concat(shown, rest).toList());
     }
 

@@ -36,7 +36,9 @@ final class LabelledValues {
     private void addCells(String table, List<FormValue> row) {
         List<FormValue> cells = row.stream().filter(it -> !it.empty()).toList();
         if (!cells.isEmpty()) {
-            add(join(table, cells.get(0).line()), cells.stream().map(it -> it.label() + ": " + it.line()).toList());
+            add(
+                    join(table, cells.get(0).line()),
+                    cells.stream().map(it -> it.label() + ": " + it.line()).toList());
         }
     }
 

@@ -44,7 +44,14 @@ class MilestoneReader implements SubmissionReader {
     private final MessageSource messages;
     private final BriefTexts texts;
 
-    MilestoneReader(VisibleDossiers dossiers, RoundAccess rounds, FormTitles forms, Documents documents, JsonMapper json, MessageSource messages, BriefTexts texts) {
+    MilestoneReader(
+            VisibleDossiers dossiers,
+            RoundAccess rounds,
+            FormTitles forms,
+            Documents documents,
+            JsonMapper json,
+            MessageSource messages,
+            BriefTexts texts) {
         this.dossiers = dossiers;
         this.rounds = rounds;
         this.forms = forms;
@@ -81,12 +88,18 @@ class MilestoneReader implements SubmissionReader {
     }
 
     private List<Line> risks(JsonNode dossier) {
-        return data(steps(dossier), "submit-milestone").path("risks").valueStream()
+        return data(steps(dossier), "submit-milestone")
+                .path("risks")
+                .valueStream()
                 .sorted(Comparator.comparingInt(it -> -level(it, "likelihood") * level(it, "impact")))
                 .map(it -> new Line(
                         "",
                         it.path("risk").asString(""),
-                        texts.get("brief.risk", level(it, "likelihood"), level(it, "impact"), it.path("response").asString(""))))
+                        texts.get(
+                                "brief.risk",
+                                level(it, "likelihood"),
+                                level(it, "impact"),
+                                it.path("response").asString(""))))
                 .toList();
     }
 
@@ -104,23 +117,33 @@ class MilestoneReader implements SubmissionReader {
         return new Previous(
                 earlier.item(),
                 changedSteps(after, before, names).changesSince(changedSteps(before, after, names)),
-                current.path("remarks").valueStream().map(it -> answered(it, answers)).toList());
+                current.path("remarks")
+                        .valueStream()
+                        .map(it -> answered(it, answers))
+                        .toList());
     }
 
     private Line answered(JsonNode remark, JsonNode answers) {
-        String answer = answers.path(remark.path("number").asInt(0) - 1).path("answer").asString("");
+        String answer =
+                answers.path(remark.path("number").asInt(0) - 1).path("answer").asString("");
         return new Line(
                 remark.path("institution").asString(""),
                 remark.path("remark").asString(""),
-                answer.isEmpty() ? texts.get("creation.dossier.unanswered") : texts.labelled("creation.dossier.answer", answer));
+                answer.isEmpty()
+                        ? texts.get("creation.dossier.unanswered")
+                        : texts.labelled("creation.dossier.answer", answer));
     }
 
-    private LabelledValues changedSteps(Map<String, JsonNode> steps, Map<String, JsonNode> others, FormDocuments names) {
+    private LabelledValues changedSteps(
+            Map<String, JsonNode> steps, Map<String, JsonNode> others, FormDocuments names) {
         LabelledValues values = new LabelledValues();
         steps.forEach((form, step) -> {
-            if (!form.equals(ANSWERS_FORM) && step.path("data") instanceof ObjectNode data && !data.equals(data(others, form))) {
+            if (!form.equals(ANSWERS_FORM)
+                    && step.path("data") instanceof ObjectNode data
+                    && !data.equals(data(others, form))) {
                 FormSchema schema = forms.schema(step.path("deployment").asString(""), form);
-                values.addAnswers(schema.title(), FormValues.of(schema, data, names, messages, LocaleContextHolder.getLocale()));
+                values.addAnswers(
+                        schema.title(), FormValues.of(schema, data, names, messages, LocaleContextHolder.getLocale()));
             }
         });
         return values;

@@ -53,7 +53,9 @@ class PreviousDecision {
     }
 
     private List<Line> conditions(Round round) {
-        List<Line> adopted = conditions.ofRounds(List.of(round.id())).stream().map(this::line).toList();
+        List<Line> adopted = conditions.ofRounds(List.of(round.id())).stream()
+                .map(this::line)
+                .toList();
         if (!adopted.isEmpty()) {
             return adopted;
         }

@@ -46,30 +46,41 @@ class ProjectReader implements SubmissionReader {
         }
         access.visible(project);
         List<ProjectSheet> all = sheets.of(project);
-        return all.stream().filter(it -> item.id().equals(it.item())).findFirst().map(sheet -> {
-            ProjectView view = view(sheet);
-            return new Facts(amounts(view), risks(view), it -> project.equals(it.project()), previous(sheet, all));
-        });
+        return all.stream()
+                .filter(it -> item.id().equals(it.item()))
+                .findFirst()
+                .map(sheet -> {
+                    ProjectView view = view(sheet);
+                    return new Facts(
+                            amounts(view), risks(view), it -> project.equals(it.project()), previous(sheet, all));
+                });
     }
 
     private @Nullable Previous previous(ProjectSheet sheet, List<ProjectSheet> all) {
         return all.stream()
                 .filter(it -> it.item() != null && it.gate() == sheet.gate() && it.number() < sheet.number())
                 .max(Comparator.comparingInt(ProjectSheet::number))
-                .map(it -> new Previous(Objects.requireNonNull(it.item()), values(sheet).changesSince(values(it)), List.of()))
+                .map(it -> new Previous(
+                        Objects.requireNonNull(it.item()), values(sheet).changesSince(values(it)), List.of()))
                 .orElse(null);
     }
 
     private List<Line> amounts(ProjectView project) {
         return List.of(
-                Line.of(texts.get("project.money.total"), texts.pesos(project.budget().total())),
-                Line.of(texts.get("project.money.spent"), texts.pesos(project.budget().spent())));
+                Line.of(
+                        texts.get("project.money.total"),
+                        texts.pesos(project.budget().total())),
+                Line.of(
+                        texts.get("project.money.spent"),
+                        texts.pesos(project.budget().spent())));
     }
 
     private List<Line> risks(ProjectView project) {
         return Stream.concat(
                         each(project.unmet()).map(it -> Line.of(texts.get("brief.unmet"), it)),
-                        each(project.flags()).map(it -> new Line("", it.flag(), texts.labelled("creation.dossier.answer", it.answer()))))
+                        each(project.flags())
+                                .map(it -> new Line(
+                                        "", it.flag(), texts.labelled("creation.dossier.answer", it.answer()))))
                 .toList();
     }
 
@@ -82,21 +93,51 @@ class ProjectReader implements SubmissionReader {
         values.add(texts.get("project.objective"), project.objective());
         values.add(texts.get("project.bottleneck"), project.bottleneck());
         values.add(texts.get("project.targetPublic"), project.targetPublic());
-        Optional.ofNullable(project.intervention()).ifPresent(it -> values.add(texts.get("project.intervention"), texts.get("Intervention." + it)));
+        Optional.ofNullable(project.intervention())
+                .ifPresent(it -> values.add(texts.get("project.intervention"), texts.get("Intervention." + it)));
         values.add(texts.get("project.screening"), project.findings());
         values.add(texts.get("project.score"), Objects.toString(project.score(), ""));
-        values.add(texts.get("project.money.total"), texts.pesos(project.budget().total()));
+        values.add(
+                texts.get("project.money.total"), texts.pesos(project.budget().total()));
         addTables(values, project);
-        json.readTree(sheet.content()).path("documents").forEach(it -> values.addRow(texts.get("pack.documents"), it.path("name").asString(""), "SHA-256 " + it.path("sha256").asString("")));
+        json.readTree(sheet.content())
+                .path("documents")
+                .forEach(it -> values.addRow(
+                        texts.get("pack.documents"),
+                        it.path("name").asString(""),
+                        "SHA-256 " + it.path("sha256").asString("")));
         return values;
     }
 
     private void addTables(LabelledValues values, ProjectView project) {
-        each(project.parts()).forEach(it -> values.addRow(texts.get("project.money.parts"), Objects.requireNonNullElse(it.label(), texts.get("project.part." + it.purpose())), texts.pesos(it.amount())));
-        each(project.contributions()).forEach(it -> values.addRow(texts.get("project.contributions"), it.contributor(), texts.money(it.amount(), it.currency()), Objects.toString(it.description(), ""), texts.get("ContributionStatus." + it.status())));
-        each(project.partners()).forEach(it -> values.addRow(texts.get("project.partners"), it.name(), Objects.toString(it.part(), "")));
-        each(project.deliverables()).forEach(it -> values.addRow(texts.get("project.deliverables"), it.deliverable(), it.owner(), texts.get("operation.from-to", texts.day(it.startsOn()), texts.day(it.dueOn()))));
-        each(project.results()).forEach(it -> values.addRow(texts.get("project.results"), it.result(), it.indicator(), texts.labelled("project.baseline", texts.number(it.baseline())), texts.labelled("project.target", texts.number(it.target()))));
+        each(project.parts())
+                .forEach(it -> values.addRow(
+                        texts.get("project.money.parts"),
+                        Objects.requireNonNullElse(it.label(), texts.get("project.part." + it.purpose())),
+                        texts.pesos(it.amount())));
+        each(project.contributions())
+                .forEach(it -> values.addRow(
+                        texts.get("project.contributions"),
+                        it.contributor(),
+                        texts.money(it.amount(), it.currency()),
+                        Objects.toString(it.description(), ""),
+                        texts.get("ContributionStatus." + it.status())));
+        each(project.partners())
+                .forEach(
+                        it -> values.addRow(texts.get("project.partners"), it.name(), Objects.toString(it.part(), "")));
+        each(project.deliverables())
+                .forEach(it -> values.addRow(
+                        texts.get("project.deliverables"),
+                        it.deliverable(),
+                        it.owner(),
+                        texts.get("operation.from-to", texts.day(it.startsOn()), texts.day(it.dueOn()))));
+        each(project.results())
+                .forEach(it -> values.addRow(
+                        texts.get("project.results"),
+                        it.result(),
+                        it.indicator(),
+                        texts.labelled("project.baseline", texts.number(it.baseline())),
+                        texts.labelled("project.target", texts.number(it.target()))));
     }
 
     private ProjectView view(ProjectSheet sheet) {

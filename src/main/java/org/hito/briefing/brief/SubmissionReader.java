@@ -19,7 +19,11 @@ interface SubmissionReader {
      * @param consultation selects the consultations of the advisers that concern this submission
      * @param previous null for a first submission, and if the reader is recused from the previous one
      */
-    record Facts(List<Line> amounts, List<Line> risks, Predicate<OpinionRequest> consultation, @Nullable Previous previous) {}
+    record Facts(
+            List<Line> amounts,
+            List<Line> risks,
+            Predicate<OpinionRequest> consultation,
+            @Nullable Previous previous) {}
 
     /** @param answers the council's remarks with the team's answers; empty if the process collects no answers */
     record Previous(UUID item, List<Change> changes, List<Line> answers) {}

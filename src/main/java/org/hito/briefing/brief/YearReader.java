@@ -43,19 +43,25 @@ class YearReader implements SubmissionReader {
     @Override
     public Optional<Facts> read(Item item, UUID initiative) {
         return years.of(initiative).stream()
-                .filter(year -> item.papers().stream().anyMatch(it -> it.href().contains("/years/" + year.number() + "/")))
+                .filter(year ->
+                        item.papers().stream().anyMatch(it -> it.href().contains("/years/" + year.number() + "/")))
                 .findFirst()
                 .map(years::papers)
-                .flatMap(all -> all.stream().filter(it -> item.id().equals(it.item())).findFirst().map(it -> facts(it, all)));
+                .flatMap(all -> all.stream()
+                        .filter(it -> item.id().equals(it.item()))
+                        .findFirst()
+                        .map(it -> facts(it, all)));
     }
 
     private Facts facts(YearPaper paper, List<YearPaper> all) {
         YearView year = view(paper);
-        List<YearPaper> sameKind = all.stream().filter(it -> it.kind() == paper.kind()).toList();
+        List<YearPaper> sameKind =
+                all.stream().filter(it -> it.kind() == paper.kind()).toList();
         Previous previous = sameKind.stream()
                 .filter(it -> it.item() != null && it.number() < paper.number())
                 .max(Comparator.comparingInt(YearPaper::number))
-                .map(it -> new Previous(Objects.requireNonNull(it.item()), values(year).changesSince(values(view(it))), List.of()))
+                .map(it -> new Previous(
+                        Objects.requireNonNull(it.item()), values(year).changesSince(values(view(it))), List.of()))
                 .filter(it -> rounds.papersOpen(it.item()))
                 .orElse(null);
         List<Line> cost = year.actions().stream()
@@ -63,7 +69,11 @@ class YearReader implements SubmissionReader {
                 .reduce(BigDecimal::add)
                 .map(it -> List.of(Line.of(texts.get("brief.plan-cost"), texts.pesos(it))))
                 .orElse(List.of());
-        return new Facts(cost, risks(year, paper.kind()), request -> sameKind.stream().anyMatch(it -> request.id().equals(it.request())), previous);
+        return new Facts(
+                cost,
+                risks(year, paper.kind()),
+                request -> sameKind.stream().anyMatch(it -> request.id().equals(it.request())),
+                previous);
     }
 
     private List<Line> risks(YearView year, YearPaper.Kind kind) {
@@ -81,21 +91,29 @@ class YearReader implements SubmissionReader {
         LabelledValues values = new LabelledValues();
         values.add(texts.get("project.objective"), year.goal());
         values.add(texts.get("operation.summary"), year.summary());
-        year.actions().forEach(it -> values.addRow(
-                texts.get("operation.action"),
-                it.name(),
-                texts.get("StrategicAxis." + it.axis()),
-                it.deliverable(),
-                it.owner(),
-                texts.get("operation.from-to", texts.day(it.start()), texts.day(it.end())),
-                texts.pesos(it.money()),
-                texts.labelled("project.indicator", it.indicator()),
-                texts.labelled("project.baseline", texts.number(it.baseline())),
-                texts.labelled("brief.field.after", year.awaited(it).stream().map(YearAction::name).collect(Collectors.joining("; "))),
-                texts.labelled("operation.progress", it.progress() + " %"),
-                Objects.toString(it.note(), "")));
+        year.actions()
+                .forEach(it -> values.addRow(
+                        texts.get("operation.action"),
+                        it.name(),
+                        texts.get("StrategicAxis." + it.axis()),
+                        it.deliverable(),
+                        it.owner(),
+                        texts.get("operation.from-to", texts.day(it.start()), texts.day(it.end())),
+                        texts.pesos(it.money()),
+                        texts.labelled("project.indicator", it.indicator()),
+                        texts.labelled("project.baseline", texts.number(it.baseline())),
+                        texts.labelled(
+                                "brief.field.after",
+                                year.awaited(it).stream().map(YearAction::name).collect(Collectors.joining("; "))),
+                        texts.labelled("operation.progress", it.progress() + " %"),
+                        Objects.toString(it.note(), "")));
         year.quarters().forEach(it -> values.add(texts.get("operation.quarter." + it.quarter()), it.summary()));
-        year.factors().forEach(it -> values.addRow(texts.get("operation.factors"), texts.get("operation.factor." + it.factor()), texts.get("operation.rating." + it.rating()), it.evidence()));
+        year.factors()
+                .forEach(it -> values.addRow(
+                        texts.get("operation.factors"),
+                        texts.get("operation.factor." + it.factor()),
+                        texts.get("operation.rating." + it.rating()),
+                        it.evidence()));
         YearView.Evaluation evaluation = year.evaluation();
         if (evaluation != null) {
             values.add(texts.get("brief.field.achieved"), texts.get("operation.achieved." + evaluation.achieved()));

@@ -25,7 +25,12 @@ class AdvisoryChapter {
     private final RunningYears years;
     private final ReadIndicators indicators;
 
-    AdvisoryChapter(Initiatives initiatives, InitiativeAccess access, VisibleYears visibleYears, RunningYears years, ReadIndicators indicators) {
+    AdvisoryChapter(
+            Initiatives initiatives,
+            InitiativeAccess access,
+            VisibleYears visibleYears,
+            RunningYears years,
+            ReadIndicators indicators) {
         this.initiatives = initiatives;
         this.access = access;
         this.visibleYears = visibleYears;
@@ -36,7 +41,10 @@ class AdvisoryChapter {
     /** Empty for other bodies, and for a former adviser, who still sees the session but not the initiative. */
     Optional<View> of(Body body) {
         return Optional.ofNullable(body.initiative())
-                .filter(id -> body.advisory() && access.seesMoreThanName(initiatives.get(id)) && visibleYears.areReadable(id))
-                .map(id -> new View(years.of(List.of(id)).get(id), indicators.latest(List.of(id)).getOrDefault(id, List.of())));
+                .filter(id ->
+                        body.advisory() && access.seesMoreThanName(initiatives.get(id)) && visibleYears.areReadable(id))
+                .map(id -> new View(
+                        years.of(List.of(id)).get(id),
+                        indicators.latest(List.of(id)).getOrDefault(id, List.of())));
     }
 }

@@ -47,7 +47,15 @@ public class MeetingPack implements LoggedReads {
     private final PackProgress progress;
     private final BriefTexts texts;
 
-    MeetingPack(Bodies bodies, AgendaItems items, PointChapters points, AdvisoryChapter advisory, PackPrinter printer, PackBinder binder, PackProgress progress, BriefTexts texts) {
+    MeetingPack(
+            Bodies bodies,
+            AgendaItems items,
+            PointChapters points,
+            AdvisoryChapter advisory,
+            PackPrinter printer,
+            PackBinder binder,
+            PackProgress progress,
+            BriefTexts texts) {
         this.bodies = bodies;
         this.items = items;
         this.points = points;
@@ -65,7 +73,10 @@ public class MeetingPack implements LoggedReads {
 
     /** Whether the pack takes long enough to need a progress page. */
     public boolean isLarge(Session session) {
-        return items.all(session.agenda().stream().map(AgendaPoint::item).toList()).stream().mapToInt(it -> it.papers().size()).sum() > FEW_DOCUMENTS;
+        return items.all(session.agenda().stream().map(AgendaPoint::item).toList()).stream()
+                        .mapToInt(it -> it.papers().size())
+                        .sum()
+                > FEW_DOCUMENTS;
     }
 
     /** The caller has checked that the user sees the session. */
@@ -113,11 +124,15 @@ public class MeetingPack implements LoggedReads {
         if (points.isRecused(point)) {
             return Optional.of(texts.get("pack.recused.note"));
         }
-        return point.status() == AgendaStatus.LEFT_OUT ? Optional.of(texts.get("status.LEFT_OUT")) : points.agendaText(point);
+        return point.status() == AgendaStatus.LEFT_OUT
+                ? Optional.of(texts.get("status.LEFT_OUT"))
+                : points.agendaText(point);
     }
 
     private PdfPart cover(Cover cover, PackFiles files) throws IOException {
-        return files.add(texts.get("council.session.agenda"), printer.print(cover.meeting(), "cover", texts.get("pack.title") + " · " + cover.body(), cover));
+        return files.add(
+                texts.get("council.session.agenda"),
+                printer.print(cover.meeting(), "cover", texts.get("pack.title") + " · " + cover.body(), cover));
     }
 
     private static int pages(List<List<PdfPart>> chapters) {

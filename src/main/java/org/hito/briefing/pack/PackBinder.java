@@ -114,9 +114,13 @@ class PackBinder {
         PDRectangle box = page.getCropBox();
         float shownHeight = page.getRotation() % 180 == 0 ? box.getHeight() : box.getWidth();
         // Starts at the centre, so that the text is at the bottom of a rotated page too.
-        Matrix position = Matrix.getRotateInstance(Math.toRadians(page.getRotation()), box.getLowerLeftX() + box.getWidth() / 2, box.getLowerLeftY() + box.getHeight() / 2);
+        Matrix position = Matrix.getRotateInstance(
+                Math.toRadians(page.getRotation()),
+                box.getLowerLeftX() + box.getWidth() / 2,
+                box.getLowerLeftY() + box.getHeight() / 2);
         position.translate(-font.getStringWidth(text) / 1000 * FONT_SIZE / 2, BOTTOM_MARGIN - shownHeight / 2);
-        try (PDPageContentStream content = new PDPageContentStream(pack, page, PDPageContentStream.AppendMode.APPEND, true, true)) {
+        try (PDPageContentStream content =
+                new PDPageContentStream(pack, page, PDPageContentStream.AppendMode.APPEND, true, true)) {
             content.beginMarkedContent(COSName.ARTIFACT);
             content.beginText();
             content.setFont(font, FONT_SIZE);

@@ -8,9 +8,9 @@ import org.hito.platform.CommunityProfile;
 import org.hito.platform.PdfPrinter;
 import org.hito.platform.PdfSheet;
 import org.springframework.context.ApplicationContext;
-import org.thymeleaf.spring6.expression.ThymeleafEvaluationContext;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
+import org.thymeleaf.spring6.expression.ThymeleafEvaluationContext;
 
 /** Prints the pages that exist only in a pack. Each kind is a fragment of {@code briefing/pack-pages}. */
 @Component
@@ -21,7 +21,8 @@ class PackPrinter {
     private final String publicUrl;
     private final ApplicationContext beans;
 
-    PackPrinter(PdfPrinter printer, CommunityProfile community, NotificationSettings settings, ApplicationContext beans) {
+    PackPrinter(
+            PdfPrinter printer, CommunityProfile community, NotificationSettings settings, ApplicationContext beans) {
         this.beans = beans;
         this.printer = printer;
         this.community = community;
@@ -31,9 +32,22 @@ class PackPrinter {
     /** Dated by the invitation, so that the printer's cache serves all members who get the same page. */
     byte[] print(Session session, String fragment, String title, Object view) {
         Locale language = LocaleContextHolder.getLocale();
-        Map<String, Object> values = Map.of("language", language.getLanguage(), "fragment", fragment, "title", title, "shown", view, "base", publicUrl, "community", community.place(),
- // The fragments shared with web pages call beans such as @moments.
- ThymeleafEvaluationContext.THYMELEAF_EVALUATION_CONTEXT_CONTEXT_VARIABLE_NAME, new ThymeleafEvaluationContext(beans, null));
+        Map<String, Object> values = Map.of(
+                "language",
+                language.getLanguage(),
+                "fragment",
+                fragment,
+                "title",
+                title,
+                "shown",
+                view,
+                "base",
+                publicUrl,
+                "community",
+                community.place(),
+                // The fragments shared with web pages call beans such as @moments.
+                ThymeleafEvaluationContext.THYMELEAF_EVALUATION_CONTEXT_CONTEXT_VARIABLE_NAME,
+                new ThymeleafEvaluationContext(beans, null));
         return printer.print(new PdfSheet("briefing/pack-paper", values, language, session.id(), session.convenedAt()));
     }
 }

@@ -34,7 +34,14 @@ class PointChapters {
     private static final int MAX_PARAGRAPH_LENGTH = 600;
 
     /** @param withdrawn the numbers of the options that have left the ballot */
-    public record View(AgendaPoint point, List<String> asked, boolean secret, @Nullable Choice choice, List<Integer> withdrawn, @Nullable Brief brief, List<PackDocument> documents) {}
+    public record View(
+            AgendaPoint point,
+            List<String> asked,
+            boolean secret,
+            @Nullable Choice choice,
+            List<Integer> withdrawn,
+            @Nullable Brief brief,
+            List<PackDocument> documents) {}
 
     private final RoundList rounds;
     private final RoundAccess access;
@@ -45,7 +52,15 @@ class PointChapters {
     private final ItemTitles titles;
     private final CurrentActor actor;
 
-    PointChapters(RoundList rounds, RoundAccess access, ChairCandidates candidates, Briefs briefs, PointDocuments documents, PackPrinter printer, ItemTitles titles, CurrentActor actor) {
+    PointChapters(
+            RoundList rounds,
+            RoundAccess access,
+            ChairCandidates candidates,
+            Briefs briefs,
+            PointDocuments documents,
+            PackPrinter printer,
+            ItemTitles titles,
+            CurrentActor actor) {
         this.rounds = rounds;
         this.access = access;
         this.candidates = candidates;
@@ -57,12 +72,15 @@ class PointChapters {
     }
 
     boolean isRecused(AgendaPoint point) {
-        return !access.papersOpen(point.item()) || round(point).filter(it -> it.papersClosedTo(actor.person())).isPresent();
+        return !access.papersOpen(point.item())
+                || round(point).filter(it -> it.papersClosedTo(actor.person())).isPresent();
     }
 
     /** A point for information without documents needs no page: its text is printed on the agenda. */
     Optional<String> agendaText(AgendaPoint point) {
-        return Optional.of(rounds.item(point.item())).filter(it -> point.heard() && it.papers().isEmpty()).map(it -> titles.sayText(it.text()));
+        return Optional.of(rounds.item(point.item()))
+                .filter(it -> point.heard() && it.papers().isEmpty())
+                .map(it -> titles.sayText(it.text()));
     }
 
     List<PdfPart> print(Session session, AgendaPoint point, PackFiles files) throws IOException {
@@ -77,21 +95,33 @@ class PointChapters {
                 asked(item, round),
                 item.secret(),
                 item.choice(),
-                round.filter(it -> point.round() != null).map(Round::withdrawnOptions).orElseGet(() -> candidates.ineligible(item)),
+                round.filter(it -> point.round() != null)
+                        .map(Round::withdrawnOptions)
+                        .orElseGet(() -> candidates.ineligible(item)),
                 point.heard() ? null : briefs.of(item.id()),
                 all);
         String title = point.place() + ". " + titles.say(point.title());
-        return Stream.concat(Stream.of(files.add(title, printer.print(session, "point", title, view))), all.stream().flatMap(it -> Stream.ofNullable(it.part()))).toList();
+        return Stream.concat(
+                        Stream.of(files.add(title, printer.print(session, "point", title, view))),
+                        all.stream().flatMap(it -> Stream.ofNullable(it.part())))
+                .toList();
     }
 
     /** The session's page shows the text of every point except a milestone, which only the readers of its vote see. */
     private List<String> asked(Item item, Optional<Round> round) {
         boolean milestone = item.kind() == ItemKind.MILESTONE;
-        if (milestone && !round.map(access::sees).orElseGet(() -> IfPermitted.read(() -> access.item(item.id())).isPresent())) {
+        if (milestone
+                && !round.map(access::sees).orElseGet(() -> IfPermitted.read(() -> access.item(item.id()))
+                        .isPresent())) {
             return List.of();
         }
-        List<String> lines = titles.sayAll(FrozenText.lines(round.map(Round::text).orElse(item.text())));
-        return milestone ? lines.stream().map(it -> BriefTexts.shorten(it, MAX_PARAGRAPH_LENGTH)).toList() : lines;
+        List<String> lines =
+                titles.sayAll(FrozenText.lines(round.map(Round::text).orElse(item.text())));
+        return milestone
+                ? lines.stream()
+                        .map(it -> BriefTexts.shorten(it, MAX_PARAGRAPH_LENGTH))
+                        .toList()
+                : lines;
     }
 
     private Optional<Round> round(AgendaPoint point) {

@@ -57,7 +57,19 @@ class PointDocuments {
     private final ItemTitles titles;
     private final JsonMapper json;
 
-    PointDocuments(KeepPapers attachmentAccess, AgendaPapers attachments, MinutesAccess minutesAccess, MinutesPaper minutes, VisibleDossiers dossiers, DossierPaper dossierPaper, VisibleYears years, ReadSheet sheets, ReadDocument evidence, PackPrinter printer, ItemTitles titles, JsonMapper json) {
+    PointDocuments(
+            KeepPapers attachmentAccess,
+            AgendaPapers attachments,
+            MinutesAccess minutesAccess,
+            MinutesPaper minutes,
+            VisibleDossiers dossiers,
+            DossierPaper dossierPaper,
+            VisibleYears years,
+            ReadSheet sheets,
+            ReadDocument evidence,
+            PackPrinter printer,
+            ItemTitles titles,
+            JsonMapper json) {
         this.attachmentAccess = attachmentAccess;
         this.attachments = attachments;
         this.minutesAccess = minutesAccess;
@@ -102,13 +114,22 @@ class PointDocuments {
             return List.of(request.files().attach(attachments.download(file), request.path()));
         }
         if (path.usePattern(MINUTES).matches()) {
-            return request.included(minutes.of(minutesAccess.visible(Ids.of(path.group(1))), LocaleContextHolder.getLocale().getLanguage()));
+            return request.included(minutes.of(
+                    minutesAccess.visible(Ids.of(path.group(1))),
+                    LocaleContextHolder.getLocale().getLanguage()));
         }
         if (path.usePattern(DOSSIER).matches()) {
-            return dossier(request, dossiers.initiative(Ids.of(path.group(1))), Phase.valueOf(path.group(2)), Integer.parseInt(path.group(3)));
+            return dossier(
+                    request,
+                    dossiers.initiative(Ids.of(path.group(1))),
+                    Phase.valueOf(path.group(2)),
+                    Integer.parseInt(path.group(3)));
         }
         if (path.usePattern(YEAR).matches()) {
-            return year(request, years.paper(Ids.of(path.group(1)), Integer.parseInt(path.group(2)), Integer.parseInt(path.group(3))));
+            return year(
+                    request,
+                    years.paper(
+                            Ids.of(path.group(1)), Integer.parseInt(path.group(2)), Integer.parseInt(path.group(3))));
         }
         if (path.usePattern(PROJECT).matches()) {
             return project(request, sheets.of(Ids.of(path.group(1)), Integer.parseInt(path.group(2))));
@@ -117,9 +138,12 @@ class PointDocuments {
     }
 
     /** Includes the annexes that the director chose for the council. The evidence of each step stays in the online dossier. */
-    private List<PackDocument> dossier(Request request, Initiative initiative, Phase phase, int submission) throws IOException {
+    private List<PackDocument> dossier(Request request, Initiative initiative, Phase phase, int submission)
+            throws IOException {
         FrozenDossier dossier = dossiers.frozen(initiative, phase, submission);
-        List<String> annexes = json.readTree(dossier.content()).path("entries").valueStream()
+        List<String> annexes = json.readTree(dossier.content())
+                .path("entries")
+                .valueStream()
                 .filter(it -> it.path("form").asString("").equals("submit-milestone"))
                 .flatMap(it -> it.path("evidence").propertyNames().stream())
                 .toList();
@@ -127,14 +151,22 @@ class PointDocuments {
     }
 
     private List<PackDocument> year(Request request, VisibleYears.Frozen paper) throws IOException {
-        return paper.intact() ? request.included(printer.print(request.session(), "year", request.name(), paper.year())) : request.linked(Omission.CHANGED);
+        return paper.intact()
+                ? request.included(printer.print(request.session(), "year", request.name(), paper.year()))
+                : request.linked(Omission.CHANGED);
     }
 
     private List<PackDocument> project(Request request, ReadSheet.Sheet sheet) throws IOException {
         if (!sheet.intact()) {
             return request.linked(Omission.CHANGED);
         }
-        return withAnnexes(request, printer.print(request.session(), "project", request.name(), sheet.project()), sheet.documents().stream().map(it -> it.id().toString()).distinct().toList());
+        return withAnnexes(
+                request,
+                printer.print(request.session(), "project", request.name(), sheet.project()),
+                sheet.documents().stream()
+                        .map(it -> it.id().toString())
+                        .distinct()
+                        .toList());
     }
 
     private List<PackDocument> withAnnexes(Request request, byte[] pdf, List<String> annexes) throws IOException {

@@ -18,8 +18,18 @@ import org.apache.pdfbox.pdmodel.interactive.annotation.PDAnnotation;
 final class StaticPages {
 
     private static final Set<COSName> CATALOG_KEYS = Set.of(COSName.TYPE, COSName.PAGES, COSName.OCPROPERTIES);
-    private static final Set<COSName> PAGE_KEYS = Set.of(COSName.TYPE, COSName.PARENT, COSName.CONTENTS, COSName.RESOURCES, COSName.MEDIA_BOX, COSName.CROP_BOX, COSName.ROTATE, COSName.GROUP, COSName.USER_UNIT);
-    private static final Set<COSName> ANNOTATION_KEYS = Set.of(COSName.TYPE, COSName.RECT, COSName.AP, COSName.AS, COSName.F, COSName.CONTENTS);
+    private static final Set<COSName> PAGE_KEYS = Set.of(
+            COSName.TYPE,
+            COSName.PARENT,
+            COSName.CONTENTS,
+            COSName.RESOURCES,
+            COSName.MEDIA_BOX,
+            COSName.CROP_BOX,
+            COSName.ROTATE,
+            COSName.GROUP,
+            COSName.USER_UNIT);
+    private static final Set<COSName> ANNOTATION_KEYS =
+            Set.of(COSName.TYPE, COSName.RECT, COSName.AP, COSName.AS, COSName.F, COSName.CONTENTS);
 
     private StaticPages() {}
 

@@ -30,6 +30,8 @@ public class Convening {
 
     /** The bodies that decide. */
     public List<Body> bodies() {
-        return bodies.all().stream().filter(it -> !it.advisory() && access.convenes(it)).toList();
+        return bodies.all().stream()
+                .filter(it -> !it.advisory() && access.convenes(it))
+                .toList();
     }
 }

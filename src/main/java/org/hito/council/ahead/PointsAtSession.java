@@ -86,7 +86,8 @@ class PointsAtSession implements AtSession {
                 .collect(Collectors.toMap(SeatInRoom::seat, it -> Objects.requireNonNull(it.person())));
         return seats.stream()
                 .findFirst()
-                .map(it -> new Room(new Officers(it.officers()).current(Office.CHAIR).orElse(null), sitting));
+                .map(it -> new Room(
+                        new Officers(it.officers()).current(Office.CHAIR).orElse(null), sitting));
     }
 
     private record RoomOf(UUID round) {}

@@ -11,7 +11,6 @@ import org.hito.council.round.CloseRound;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStandings;
-import org.hito.council.round.VotesLeft;
 import org.hito.platform.CurrentActor;
 import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;

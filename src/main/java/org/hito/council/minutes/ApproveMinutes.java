@@ -55,7 +55,8 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
             ApplicationEventPublisher events,
             CurrentActor currentActor,
             Clock clock,
-            DraftDesk desk, AtSession rooms) {
+            DraftDesk desk,
+            AtSession rooms) {
         this.table = table;
         this.session = session;
         this.bodies = bodies;

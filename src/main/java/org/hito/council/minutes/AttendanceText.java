@@ -22,67 +22,109 @@ import org.jspecify.annotations.Nullable;
 /** Writes who presided, who attended and for whom, who was absent and who was invited. */
 final class AttendanceText {
 
-private final SessionSources sources;
-private final Session session;
-private final Wording words;
+    private final SessionSources sources;
+    private final Session session;
+    private final Wording words;
 
-AttendanceText(SessionSources sources, Wording words) { this.sources = sources; this.session = sources.session(); this.words = words; }
+    AttendanceText(SessionSources sources, Wording words) {
+        this.sources = sources;
+        this.session = sources.session();
+        this.words = words;
+    }
 
-List<Part> write() {
-List<List<String>> rows = session.seats().stream().flatMap(this::attendees).toList();
-Part present = new Part(2, words.say("attendance"),
-Stream.concat(fact("chair", officers(Office.CHAIR)), fact("secretary", officers(Office.SECRETARY))).toList(),
-List.of(), rows.isEmpty() ? null : words.table(rows, "person", "seat", "attends"));
-List<Fact> others = Stream.of(fact("excused", absentees(true)), fact("absent", absentees(false)), fact("vacant", vacancies()), fact("guests", guests())).flatMap(it -> it).toList();
-return others.isEmpty() ? List.of(present) : List.of(present, new Part(3, words.say("attendance.others"), others, List.of(), null));
-}
+    List<Part> write() {
+        List<List<String>> rows =
+                session.seats().stream().flatMap(this::attendees).toList();
+        Part present = new Part(
+                2,
+                words.say("attendance"),
+                Stream.concat(fact("chair", officers(Office.CHAIR)), fact("secretary", officers(Office.SECRETARY)))
+                        .toList(),
+                List.of(),
+                rows.isEmpty() ? null : words.table(rows, "person", "seat", "attends"));
+        List<Fact> others = Stream.of(
+                        fact("excused", absentees(true)),
+                        fact("absent", absentees(false)),
+                        fact("vacant", vacancies()),
+                        fact("guests", guests()))
+                .flatMap(it -> it)
+                .toList();
+        return others.isEmpty()
+                ? List.of(present)
+                : List.of(present, new Part(3, words.say("attendance.others"), others, List.of(), null));
+    }
 
-private Stream<Fact> fact(String label, Stream<String> values) {
-String joined = values.collect(Collectors.joining("; "));
-return joined.isEmpty() ? Stream.empty() : Stream.of(words.fact(label, joined));
-}
+    private Stream<Fact> fact(String label, Stream<String> values) {
+        String joined = values.collect(Collectors.joining("; "));
+        return joined.isEmpty() ? Stream.empty() : Stream.of(words.fact(label, joined));
+    }
 
-private Stream<String> officers(Office office) {
-List<OfficerTerm> terms = session.officers().of(office);
-if (!terms.isEmpty()) {
-return terms.stream().map(it -> during(it.acting() ? words.say("acting", words.name(it.person())) : words.name(it.person()), it.from(), it.until()));
-}
-// Sessions that began in an earlier release have no terms.
-return office == Office.SECRETARY ? Stream.of(words.name(session.secretary()))
-: session.seats().stream().filter(it -> it.position() == Position.CHAIR).flatMap(it -> it.sat().stream()).map(it -> words.name(it.person())).distinct();
-}
+    private Stream<String> officers(Office office) {
+        List<OfficerTerm> terms = session.officers().of(office);
+        if (!terms.isEmpty()) {
+            return terms.stream()
+                    .map(it -> during(
+                            it.acting() ? words.say("acting", words.name(it.person())) : words.name(it.person()),
+                            it.from(),
+                            it.until()));
+        }
+        // Sessions that began in an earlier release have no terms.
+        return office == Office.SECRETARY
+                ? Stream.of(words.name(session.secretary()))
+                : session.seats().stream()
+                        .filter(it -> it.position() == Position.CHAIR)
+                        .flatMap(it -> it.sat().stream())
+                        .map(it -> words.name(it.person()))
+                        .distinct();
+    }
 
-/** One row for each person, however often they left and returned. */
-private Stream<List<String>> attendees(SessionSeat seat) {
-Map<UUID, String> stays = new LinkedHashMap<>();
-seat.sat().forEach(it -> stays.merge(it.person(), during(mode(seat, it), it.from(), it.until()), (first, next) -> first + ". " + next));
-return stays.entrySet().stream().map(it -> List.of(words.name(it.getKey()), seat.institution(), it.getValue()));
-}
+    /** One row for each person, however often they left and returned. */
+    private Stream<List<String>> attendees(SessionSeat seat) {
+        Map<UUID, String> stays = new LinkedHashMap<>();
+        seat.sat()
+                .forEach(it -> stays.merge(
+                        it.person(),
+                        during(mode(seat, it), it.from(), it.until()),
+                        (first, next) -> first + ". " + next));
+        return stays.entrySet().stream().map(it -> List.of(words.name(it.getKey()), seat.institution(), it.getValue()));
+    }
 
-private String mode(SessionSeat seat, Stay stay) {
-return stay.mode() == AttendanceMode.SUBSTITUTE ? words.say("attended.for", words.name(stay.represents() == null ? seat.holder() : stay.represents())) : words.say("attended." + stay.mode());
-}
+    private String mode(SessionSeat seat, Stay stay) {
+        return stay.mode() == AttendanceMode.SUBSTITUTE
+                ? words.say("attended.for", words.name(stay.represents() == null ? seat.holder() : stay.represents()))
+                : words.say("attended." + stay.mode());
+    }
 
-/** Adds the times, unless they cover the whole session. */
-private String during(String text, Instant from, @Nullable Instant until) {
-boolean late = from.isAfter(Objects.requireNonNull(session.started()));
-if (until == null) { return late ? words.say("during.from", text, words.hour(from)) : text; }
-return late ? words.say("during.between", text, words.hour(from), words.hour(until)) : words.say("during.until", text, words.hour(until));
-}
+    /** Adds the times, unless they cover the whole session. */
+    private String during(String text, Instant from, @Nullable Instant until) {
+        boolean late = from.isAfter(Objects.requireNonNull(session.started()));
+        if (until == null) {
+            return late ? words.say("during.from", text, words.hour(from)) : text;
+        }
+        return late
+                ? words.say("during.between", text, words.hour(from), words.hour(until))
+                : words.say("during.until", text, words.hour(until));
+    }
 
-/** A holder who was represented is listed only for an apology. */
-private Stream<String> absentees(boolean excused) {
-return session.seats().stream()
-.filter(seat -> seat.holder() != null && sources.excused().contains(seat.holder()) == excused)
-.filter(seat -> excused ? seat.sat().stream().noneMatch(it -> it.person().equals(seat.holder())) : seat.sat().isEmpty())
-.map(seat -> words.say("seat", words.name(seat.holder()), seat.institution()));
-}
+    /** A holder who was represented is listed only for an apology. */
+    private Stream<String> absentees(boolean excused) {
+        return session.seats().stream()
+                .filter(seat -> seat.holder() != null && sources.excused().contains(seat.holder()) == excused)
+                .filter(seat -> excused
+                        ? seat.sat().stream().noneMatch(it -> it.person().equals(seat.holder()))
+                        : seat.sat().isEmpty())
+                .map(seat -> words.say("seat", words.name(seat.holder()), seat.institution()));
+    }
 
-private Stream<String> vacancies() {
-return session.seats().stream().filter(it -> it.holder() == null && it.sat().isEmpty()).map(SessionSeat::institution);
-}
+    private Stream<String> vacancies() {
+        return session.seats().stream()
+                .filter(it -> it.holder() == null && it.sat().isEmpty())
+                .map(SessionSeat::institution);
+    }
 
-private Stream<String> guests() {
-return session.agenda().stream().flatMap(point -> sources.guests().stream().filter(it -> it.item().equals(point.item())).map(it -> words.say("guest", Wording.line(it.name()), point.number())));
-}
+    private Stream<String> guests() {
+        return session.agenda().stream().flatMap(point -> sources.guests().stream()
+                .filter(it -> it.item().equals(point.item()))
+                .map(it -> words.say("guest", Wording.line(it.name()), point.number())));
+    }
 }

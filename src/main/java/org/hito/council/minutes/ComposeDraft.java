@@ -25,11 +25,12 @@ class ComposeDraft {
 
     private final MessageSource texts;
     private final People people;
-private final CommunityCalendar calendar;
+    private final CommunityCalendar calendar;
 
     ComposeDraft(MessageSource texts, People people, CommunityCalendar calendar) {
         this.texts = texts;
-        this.people = people; this.calendar = calendar;
+        this.people = people;
+        this.calendar = calendar;
     }
 
     /** @param points in the order in which the minutes tell them */
@@ -65,16 +66,16 @@ private final CommunityCalendar calendar;
                 .toList();
     }
 
-    private Map<UUID, String> names( List<AgreedTask> tasks) {
+    private Map<UUID, String> names(List<AgreedTask> tasks) {
         return people
-                .all(tasks.stream().map(it -> it.what().person()).filter(Objects::nonNull)
+                .all(tasks.stream()
+                        .map(it -> it.what().person())
+                        .filter(Objects::nonNull)
                         .collect(Collectors.toSet()))
                 .values()
                 .stream()
                 .collect(Collectors.toMap(PersonView::id, PersonView::displayName));
     }
-
-    
 
     private MinutesText compose(
             MinutesText record,
@@ -82,28 +83,24 @@ private final CommunityCalendar calendar;
             Set<DraftPoint> renamed,
             List<AgreedTask> tasks,
             Wording wording) {
-DraftWords words = new DraftWords(texts, wording.locale());
-List<Part> parts = record.parts();
+        DraftWords words = new DraftWords(texts, wording.locale());
+        List<Part> parts = record.parts();
         int from = IntStream.range(0, parts.size())
                 .filter(i -> parts.get(i).point() != null || parts.get(i).section() == MinutesText.Section.FOLLOW_UP)
                 .findFirst()
                 .orElse(parts.size() - 1);
         List<Part> written = new ArrayList<>(parts.subList(0, from));
-        points.forEach(point -> written.addAll(worded(
-                of(record, point.number()),
-                point,
-                
-                renamed.contains(point),
-                words)));
+        points.forEach(
+                point -> written.addAll(worded(of(record, point.number()), point, renamed.contains(point), words)));
+
         FollowUpSection.withTasks(record, tasks, wording).ifPresent(written::add);
-parts.subList(from, parts.size()).stream()
+        parts.subList(from, parts.size()).stream()
                 .filter(it -> it.point() == null && it.section() != MinutesText.Section.FOLLOW_UP)
                 .forEach(written::add);
         return new MinutesText(record.title(), record.body(), written, record.annex());
     }
 
-    private static List<Part> worded(
-            List<Part> record, DraftPoint point, boolean renamed, DraftWords words) {
+    private static List<Part> worded(List<Part> record, DraftPoint point, boolean renamed, DraftWords words) {
         DraftPoint.Wording wording = point.wording();
         if (wording == null) {
             return record;
@@ -113,7 +110,7 @@ parts.subList(from, parts.size()).stream()
             List<String> lines = wording.recommendations().lines().toList();
             recommendations.add(new Part(3, words.say("recommendations"), List.of(), lines, null, point.number()));
         }
-        
+
         List<String> discussed = wording.discussed()
                 .lines()
                 .map(String::strip)
@@ -144,6 +141,4 @@ parts.subList(from, parts.size()).stream()
         parts.addAll(recommendations);
         return parts;
     }
-
-    
 }

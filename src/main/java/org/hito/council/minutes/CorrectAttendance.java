@@ -28,13 +28,11 @@ public class CorrectAttendance implements InputCommand<MinutesContext, SentAtten
     private final AttendanceCorrections corrections;
     private final DraftMinutes drafts;
     private final DraftDesk desk;
-    
 
     CorrectAttendance(AttendanceCorrections corrections, DraftMinutes drafts, DraftDesk desk) {
         this.corrections = corrections;
         this.drafts = drafts;
         this.desk = desk;
-        
     }
 
     @Override
@@ -60,7 +58,8 @@ public class CorrectAttendance implements InputCommand<MinutesContext, SentAtten
         UUID session = Objects.requireNonNull(minutes.session());
         corrections.apply(
                 session,
-                new AttendanceCorrections.Correction(Ids.of(seat, "problem.seat-not-found"), input.stay(), mode, arrived, left, grounds));
+                new AttendanceCorrections.Correction(
+                        Ids.of(seat, "problem.seat-not-found"), input.stay(), mode, arrived, left, grounds));
         desk.redraft(minutes, drafts.rewrite(session, minutes.number()));
         return new DraftId(minutes.id());
     }

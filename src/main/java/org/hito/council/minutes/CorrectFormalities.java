@@ -11,33 +11,45 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 
 /** The chair or the secretary corrects the type of session or the approval of its agenda in draft minutes. */
-@CommandRoute(name = "correct-formalities", summary = "Correct the type of session or the approval of its agenda in draft minutes", page = "/minutes/{id}/formalities", optionalBody = true, notice = "council.draft.worded", back = "/minutes/{id}/draft")
+@CommandRoute(
+        name = "correct-formalities",
+        summary = "Correct the type of session or the approval of its agenda in draft minutes",
+        page = "/minutes/{id}/formalities",
+        optionalBody = true,
+        notice = "council.draft.worded",
+        back = "/minutes/{id}/draft")
 public class CorrectFormalities implements InputCommand<MinutesContext, SentFormalities, DraftId> {
 
-private final SessionFormalities formalities;
-private final DraftMinutes drafts;
-private final DraftDesk desk;
+    private final SessionFormalities formalities;
+    private final DraftMinutes drafts;
+    private final DraftDesk desk;
 
-CorrectFormalities(SessionFormalities formalities, DraftMinutes drafts, DraftDesk desk) {
-this.formalities = formalities; this.drafts = drafts; this.desk = desk; }
+    CorrectFormalities(SessionFormalities formalities, DraftMinutes drafts, DraftDesk desk) {
+        this.formalities = formalities;
+        this.drafts = drafts;
+        this.desk = desk;
+    }
 
-@Override
-public Permission permission(MinutesContext context) { return context.editor(); }
+    @Override
+    public Permission permission(MinutesContext context) {
+        return context.editor();
+    }
 
-@Override
-public Permission precondition(MinutesContext context) {
-return desk.editable(context).unless(context.minutes().session() == null, () -> new StateMoved("problem.minutes-without-agenda"));
-}
+    @Override
+    public Permission precondition(MinutesContext context) {
+        return desk.editable(context)
+                .unless(context.minutes().session() == null, () -> new StateMoved("problem.minutes-without-agenda"));
+    }
 
-@Override
-public DraftId execute(MinutesContext context, SentFormalities input, InputCheck check) {
-SessionType type = input.type() == null ? null : check.choice("type", input.type(), SessionType.values());
-check.validate();
-Minutes minutes = context.minutes();
-UUID session = Objects.requireNonNull(minutes.session());
-if (formalities.correct(session, type, input.agendaApproved())) {
-desk.redraft(minutes, drafts.rewrite(session, minutes.number()));
-}
-return new DraftId(minutes.id());
-}
+    @Override
+    public DraftId execute(MinutesContext context, SentFormalities input, InputCheck check) {
+        SessionType type = input.type() == null ? null : check.choice("type", input.type(), SessionType.values());
+        check.validate();
+        Minutes minutes = context.minutes();
+        UUID session = Objects.requireNonNull(minutes.session());
+        if (formalities.correct(session, type, input.agendaApproved())) {
+            desk.redraft(minutes, drafts.rewrite(session, minutes.number()));
+        }
+        return new DraftId(minutes.id());
+    }
 }

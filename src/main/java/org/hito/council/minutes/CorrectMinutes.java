@@ -135,7 +135,9 @@ public class CorrectMinutes implements InputCommand<MinutesContext, SentCorrecti
                 2,
                 wording.say("additional.subject"),
                 List.of(
-                        new Fact(wording.say("fact.corrects"), corrected.in(language.getLanguage()).title()),
+                        new Fact(
+                                wording.say("fact.corrects"),
+                                corrected.in(language.getLanguage()).title()),
                         new Fact(wording.say("fact.about"), wording.moment(corrected.about())),
                         new Fact(wording.say("fact.written"), wording.moment(now)),
                         new Fact(wording.say("fact.digest"), corrected.digest())),

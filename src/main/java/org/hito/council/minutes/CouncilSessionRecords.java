@@ -87,9 +87,12 @@ class CouncilSessionRecords implements RecordDeclaration {
                         "council_usual_agenda")
                 .readableBy(READERS)
                 .events(
-                        SEATS_CHANGED, CORRECTED, RELOCATED,
-SessionFormalities.AGENDA_APPROVED, SessionFormalities.CORRECTED,
-"council.agenda-arranged",
+                        SEATS_CHANGED,
+                        CORRECTED,
+                        RELOCATED,
+                        SessionFormalities.AGENDA_APPROVED,
+                        SessionFormalities.CORRECTED,
+                        "council.agenda-arranged",
                         "council.apologies-sent",
                         "council.apologies-taken-back",
                         "council.guest-invited",
@@ -112,9 +115,9 @@ SessionFormalities.AGENDA_APPROVED, SessionFormalities.CORRECTED,
                         "council.session-closed",
                         "council.session-convened",
                         "council.session-joined",
-"council.session-chair-named",
-"council.session-secretary-named",
-"council.session-office-ended",
+                        "council.session-chair-named",
+                        "council.session-secretary-named",
+                        "council.session-office-ended",
                         "council.session-left",
                         "council.session-moved",
                         "council.session-opened",
@@ -147,12 +150,23 @@ SessionFormalities.AGENDA_APPROVED, SessionFormalities.CORRECTED,
                         .since("secretary", "secondCall"),
                 kind(Set.of(CONVENED), List.of("convenedAt"), Match.COPY, "convened_at AS \"convenedAt\"")
                         .since("convenedAt"),
-kind(Set.of(CONVENED, SessionFormalities.CORRECTED), List.of("sessionType"), Match.COPY, "type AS \"sessionType\"").since("sessionType"),
-kind(Set.of(SessionFormalities.AGENDA_APPROVED, SessionFormalities.CORRECTED), List.of("agendaApproved"), Match.COPY, "agenda_approved AS \"agendaApproved\""),
+                kind(
+                                Set.of(CONVENED, SessionFormalities.CORRECTED),
+                                List.of("sessionType"),
+                                Match.COPY,
+                                "type AS \"sessionType\"")
+                        .since("sessionType"),
+                kind(
+                        Set.of(SessionFormalities.AGENDA_APPROVED, SessionFormalities.CORRECTED),
+                        List.of("agendaApproved"),
+                        Match.COPY,
+                        "agenda_approved AS \"agendaApproved\""),
                 // who was there when, once it is over
                 new Comparison(
                                 SESSION,
-                                Set.of(CLOSED, CORRECTED), List.of(SESSION), List.of(ROLL),
+                                Set.of(CLOSED, CORRECTED),
+                                List.of(SESSION),
+                                List.of(ROLL),
                                 Match.COPY,
                                 rows.of(
                                         "/sessions/{id}",
@@ -195,7 +209,8 @@ kind(Set.of(SessionFormalities.AGENDA_APPROVED, SessionFormalities.CORRECTED), L
                         (event, value) -> String.valueOf(STANDS.get(event))),
                 new Comparison(
                                 SESSION,
-                                Set.of(OPENED, SEATS_CHANGED), List.of(SESSION),
+                                Set.of(OPENED, SEATS_CHANGED),
+                                List.of(SESSION),
                                 List.of("holders"),
                                 Match.COPY,
                                 sessions(
@@ -206,7 +221,8 @@ kind(Set.of(SessionFormalities.AGENDA_APPROVED, SessionFormalities.CORRECTED), L
                         .since("holders"),
                 new Comparison(
                                 SESSION,
-                                Set.of(OPENED, SEATS_CHANGED), List.of(SESSION),
+                                Set.of(OPENED, SEATS_CHANGED),
+                                List.of(SESSION),
                                 List.of("seatPositions"),
                                 Match.COPY,
                                 sessions(
@@ -302,7 +318,10 @@ kind(Set.of(SessionFormalities.AGENDA_APPROVED, SessionFormalities.CORRECTED), L
                                         """))
                         .since("vote"),
                 kind(
-                                Set.of("council.session-chair-named", "council.session-secretary-named", "council.session-office-ended"),
+                                Set.of(
+                                        "council.session-chair-named",
+                                        "council.session-secretary-named",
+                                        "council.session-office-ended"),
                                 List.of("officers"),
                                 Match.COPY,
                                 "officers AS \"officers:json\"")

@@ -1,13 +1,12 @@
 package org.hito.council.minutes;
 
-import org.hito.initiative.Phase;
-import org.hito.council.item.ItemKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.hito.council.item.ItemKind;
 import org.hito.council.round.EndedBy;
 import org.hito.council.round.InRoom;
 import org.hito.council.round.Round;
@@ -18,103 +17,166 @@ import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Reason;
 import org.hito.council.rule.Tally;
 import org.hito.council.rule.Vote;
+import org.hito.initiative.Phase;
 
 /** Writes the outcome of a vote as one paragraph: the decision with its count, then the numbers that the rule required. */
 final class DecisionText {
 
-private final Round round;
-private final Tally tally;
-private final Wording words;
+    private final Round round;
+    private final Tally tally;
+    private final Wording words;
 
-DecisionText(Round round, Wording words) { this.round = round; this.tally = round.tally(); this.words = words; }
+    DecisionText(Round round, Wording words) {
+        this.round = round;
+        this.tally = round.tally();
+        this.words = words;
+    }
 
-String write() {
-Outcome outcome = round.end().outcome();
-ChoiceCount choice = round.choice();
-List<String> sentences = new ArrayList<>(outcome == null ? undecided() : choice == null ? motion(outcome) : election(choice));
-if (choice != null && !choice.withdrawn().isEmpty()) {
-sentences.add(reason("council.choice.withdrawn", choice.choice().names(choice.withdrawn())));
-}
-if (round.secret()) { sentences.add(words.say(PointVotes.unread(round) && tally.cast() > 0 ? "ballot.destroyed" : "ballot.secret")); }
-if (tally.seats() > 0) {
-sentences.add(words.count(round.call().inSession() ? "rule.session" : "rule.written", tally.seats(), InRoom.of(round), tally.cast()));
-sentences.add(requirements());
-}
-if (outcome != null && round.call().inSession() && round.roll().stream().anyMatch(it -> it.voted() && !it.attending())) { sentences.add(words.say("rule.left")); }
-if (round.end().by() == EndedBy.SETTLED && tally.uncast() > 0 && !round.secret()) { sentences.add(words.say("closed-early")); }
-if (round.end().by() == EndedBy.CHAIR) { sentences.add(words.say("closed-by-chair")); }
-if (round.end().grounds() != null) { sentences.add(words.say("grounds", Wording.sentence(round.end().grounds()))); }
-Phase phase = round.item().phase();
-if (round.item().kind() == ItemKind.MILESTONE && phase != null && outcome != null && outcome != Outcome.REJECTED) {
-sentences.add(words.say(outcome == Outcome.RETURNED ? "milestone.returned" : "milestone.reached", phase.milestone()));
-}
-return String.join(" ", sentences);
-}
+    String write() {
+        Outcome outcome = round.end().outcome();
+        ChoiceCount choice = round.choice();
+        List<String> sentences =
+                new ArrayList<>(outcome == null ? undecided() : choice == null ? motion(outcome) : election(choice));
+        if (choice != null && !choice.withdrawn().isEmpty()) {
+            sentences.add(reason("council.choice.withdrawn", choice.choice().names(choice.withdrawn())));
+        }
+        if (round.secret()) {
+            sentences.add(
+                    words.say(PointVotes.unread(round) && tally.cast() > 0 ? "ballot.destroyed" : "ballot.secret"));
+        }
+        if (tally.seats() > 0) {
+            sentences.add(words.count(
+                    round.call().inSession() ? "rule.session" : "rule.written",
+                    tally.seats(),
+                    InRoom.of(round),
+                    tally.cast()));
+            sentences.add(requirements());
+        }
+        if (outcome != null
+                && round.call().inSession()
+                && round.roll().stream().anyMatch(it -> it.voted() && !it.attending())) {
+            sentences.add(words.say("rule.left"));
+        }
+        if (round.end().by() == EndedBy.SETTLED && tally.uncast() > 0 && !round.secret()) {
+            sentences.add(words.say("closed-early"));
+        }
+        if (round.end().by() == EndedBy.CHAIR) {
+            sentences.add(words.say("closed-by-chair"));
+        }
+        if (round.end().grounds() != null) {
+            sentences.add(words.say("grounds", Wording.sentence(round.end().grounds())));
+        }
+        Phase phase = round.item().phase();
+        if (round.item().kind() == ItemKind.MILESTONE
+                && phase != null
+                && outcome != null
+                && outcome != Outcome.REJECTED) {
+            sentences.add(words.say(
+                    outcome == Outcome.RETURNED ? "milestone.returned" : "milestone.reached", phase.milestone()));
+        }
+        return String.join(" ", sentences);
+    }
 
-private List<String> undecided() {
-if (tally.seats() == 0) { return List.of(words.say("undecided.nobody")); }
-return round.end().by() == EndedBy.SESSION && !tally.quorum() ? List.of(words.say("undecided.quorum")) : words.reasons(round.sentences());
-}
+    private List<String> undecided() {
+        if (tally.seats() == 0) {
+            return List.of(words.say("undecided.nobody"));
+        }
+        return round.end().by() == EndedBy.SESSION && !tally.quorum()
+                ? List.of(words.say("undecided.quorum"))
+                : words.reasons(round.sentences());
+    }
 
-private List<String> motion(Outcome outcome) {
-List<String> sentences = new ArrayList<>();
-sentences.add(words.say(round.end().by() == EndedBy.CONSENT ? "decided.consent" : "decided." + outcome, count(outcome)));
-int inFavour = tally.count(Vote.APPROVE) + tally.count(Vote.APPROVE_WITH_CONDITIONS);
-int winning = outcome == Outcome.APPROVED_WITH_CONDITIONS ? inFavour : tally.count(outcome.vote());
-Integer limit = round.rule().maximumRejections();
-if (outcome == Outcome.RETURNED && limit != null && tally.count(Vote.REJECT) > limit) {
-sentences.add(words.count("decided.blocked", limit));
-} else if (winning < majority()) {
-sentences.add(words.say(outcome == Outcome.RETURNED ? "decided.no-majority" : "decided.tie"));
-}
-return sentences;
-}
+    private List<String> motion(Outcome outcome) {
+        List<String> sentences = new ArrayList<>();
+        sentences.add(words.say(
+                round.end().by() == EndedBy.CONSENT ? "decided.consent" : "decided." + outcome, count(outcome)));
+        int inFavour = tally.count(Vote.APPROVE) + tally.count(Vote.APPROVE_WITH_CONDITIONS);
+        int winning = outcome == Outcome.APPROVED_WITH_CONDITIONS ? inFavour : tally.count(outcome.vote());
+        Integer limit = round.rule().maximumRejections();
+        if (outcome == Outcome.RETURNED && limit != null && tally.count(Vote.REJECT) > limit) {
+            sentences.add(words.count("decided.blocked", limit));
+        } else if (winning < majority()) {
+            sentences.add(words.say(outcome == Outcome.RETURNED ? "decided.no-majority" : "decided.tie"));
+        }
+        return sentences;
+    }
 
-/** "tres votos a favor, uno condicionado y una abstención" */
-private String count(Outcome outcome) {
-Vote leading = outcome == Outcome.APPROVED_WITH_CONDITIONS ? Vote.APPROVE : outcome.vote();
-List<String> counts = new ArrayList<>();
-Stream.concat(Stream.of(leading), Stream.of(Vote.values())).distinct().filter(it -> tally.count(it) > 0)
-.forEach(it -> counts.add(words.count((counts.isEmpty() && it != Vote.ABSTAIN ? "count.first." : "count.") + it, tally.count(it))));
-return counts.isEmpty() ? words.count("count.votes", 0) : words.list(counts);
-}
+    /** "tres votos a favor, uno condicionado y una abstención" */
+    private String count(Outcome outcome) {
+        Vote leading = outcome == Outcome.APPROVED_WITH_CONDITIONS ? Vote.APPROVE : outcome.vote();
+        List<String> counts = new ArrayList<>();
+        Stream.concat(Stream.of(leading), Stream.of(Vote.values()))
+                .distinct()
+                .filter(it -> tally.count(it) > 0)
+                .forEach(it -> counts.add(words.count(
+                        (counts.isEmpty() && it != Vote.ABSTAIN ? "count.first." : "count.") + it, tally.count(it))));
+        return counts.isEmpty() ? words.count("count.votes", 0) : words.list(counts);
+    }
 
-private List<String> election(ChoiceCount count) {
-Choice choice = count.choice();
-List<String> sentences = new ArrayList<>();
-sentences.add(count.chair(words.calendar().dayOf(Objects.requireNonNull(round.end().at())))
-.map(it -> words.say("elected.chair", it.name(), words.day(it.from())))
-.orElseGet(() -> reason(count.chosen().isEmpty() ? "council.choice.none" : "council.choice.chosen", count.chosen())));
-List<Integer> votes = count.result().votes();
-List<String> counts = new ArrayList<>();
-IntStream.rangeClosed(1, votes.size()).boxed()
-.filter(it -> votes.get(it - 1) > 0 || !count.withdrawn().contains(it))
-.sorted(Comparator.comparing(it -> -votes.get(it - 1)))
-.forEach(it -> counts.add(words.say("count.option", words.count("count.votes", votes.get(it - 1)), choice.option(it).name())));
-if (tally.count(Vote.ABSTAIN) > 0) { counts.add(words.count("count.BLANK", tally.count(Vote.ABSTAIN))); }
-if (!counts.isEmpty()) { sentences.add(Wording.sentence(words.say("elected.count", words.list(counts)))); }
-if (!count.result().tied().isEmpty()) { sentences.add(reason("council.choice.tied", choice.names(count.result().tied()))); }
-if (chairBrokeTie(count)) { sentences.add(words.say("decided.tie")); }
-return sentences;
-}
+    private List<String> election(ChoiceCount count) {
+        Choice choice = count.choice();
+        List<String> sentences = new ArrayList<>();
+        sentences.add(count.chair(words.calendar()
+                        .dayOf(Objects.requireNonNull(round.end().at())))
+                .map(it -> words.say("elected.chair", it.name(), words.day(it.from())))
+                .orElseGet(() -> reason(
+                        count.chosen().isEmpty() ? "council.choice.none" : "council.choice.chosen", count.chosen())));
+        List<Integer> votes = count.result().votes();
+        List<String> counts = new ArrayList<>();
+        IntStream.rangeClosed(1, votes.size())
+                .boxed()
+                .filter(it -> votes.get(it - 1) > 0 || !count.withdrawn().contains(it))
+                .sorted(Comparator.comparing(it -> -votes.get(it - 1)))
+                .forEach(it -> counts.add(words.say(
+                        "count.option",
+                        words.count("count.votes", votes.get(it - 1)),
+                        choice.option(it).name())));
+        if (tally.count(Vote.ABSTAIN) > 0) {
+            counts.add(words.count("count.BLANK", tally.count(Vote.ABSTAIN)));
+        }
+        if (!counts.isEmpty()) {
+            sentences.add(Wording.sentence(words.say("elected.count", words.list(counts))));
+        }
+        if (!count.result().tied().isEmpty()) {
+            sentences.add(
+                    reason("council.choice.tied", choice.names(count.result().tied())));
+        }
+        if (chairBrokeTie(count)) {
+            sentences.add(words.say("decided.tie"));
+        }
+        return sentences;
+    }
 
-/** Only the chair's ballot can elect an option over another with as many votes. */
-private static boolean chairBrokeTie(ChoiceCount count) {
-List<Integer> votes = count.result().votes();
-List<Integer> winning = count.result().chosen().stream().map(it -> votes.get(it - 1)).toList();
-return IntStream.rangeClosed(1, votes.size()).anyMatch(it -> !count.isChosen(it) && !count.withdrawn().contains(it) && winning.contains(votes.get(it - 1)));
-}
+    /** Only the chair's ballot can elect an option over another with as many votes. */
+    private static boolean chairBrokeTie(ChoiceCount count) {
+        List<Integer> votes = count.result().votes();
+        List<Integer> winning =
+                count.result().chosen().stream().map(it -> votes.get(it - 1)).toList();
+        return IntStream.rangeClosed(1, votes.size())
+                .anyMatch(it ->
+                        !count.isChosen(it) && !count.withdrawn().contains(it) && winning.contains(votes.get(it - 1)));
+    }
 
-private String requirements() {
-String quorum = words.count(round.isSecondCall() ? "rule.quorum.second" : "rule.quorum", tally.quorumNeeded());
-Choice choice = round.item().choice();
-if (round.end().outcome() == null) { return Wording.sentence(quorum); }
-if (choice != null && choice.by() == ChosenBy.MOST_VOTES) { return words.say("rule.most-votes", quorum); }
-int needed = choice == null && round.end().outcome() != Outcome.REJECTED ? Math.max(majority(), round.rule().minimumApprovals()) : majority();
-return words.say("rule.majority", quorum, words.count("count.votes", needed));
-}
+    private String requirements() {
+        String quorum = words.count(round.isSecondCall() ? "rule.quorum.second" : "rule.quorum", tally.quorumNeeded());
+        Choice choice = round.item().choice();
+        if (round.end().outcome() == null) {
+            return Wording.sentence(quorum);
+        }
+        if (choice != null && choice.by() == ChosenBy.MOST_VOTES) {
+            return words.say("rule.most-votes", quorum);
+        }
+        int needed = choice == null && round.end().outcome() != Outcome.REJECTED
+                ? Math.max(majority(), round.rule().minimumApprovals())
+                : majority();
+        return words.say("rule.majority", quorum, words.count("count.votes", needed));
+    }
 
-private int majority() { return Math.max(1, round.rule().threshold().fewest(round.rule().majorityBase(tally))); }
+    private int majority() {
+        return Math.max(1, round.rule().threshold().fewest(round.rule().majorityBase(tally)));
+    }
 
-private String reason(String key, List<String> names) { return Reason.of(key, words.list(names)).in(words.texts(), words.locale()); }
+    private String reason(String key, List<String> names) {
+        return Reason.of(key, words.list(names)).in(words.texts(), words.locale());
+    }
 }

@@ -146,12 +146,12 @@ public class DraftDesk {
     }
 
     /** Replaces the generated text and keeps what the editors have written. */
-void redraft(Minutes minutes, CanonicalText.Both generated) {
-table.replaceRecord(minutes.id(), canonical.write(generated));
-follow(minutes, RewordMinutes.Change.REDRAFTED, Map.of());
-}
+    void redraft(Minutes minutes, CanonicalText.Both generated) {
+        table.replaceRecord(minutes.id(), canonical.write(generated));
+        follow(minutes, RewordMinutes.Change.REDRAFTED, Map.of());
+    }
 
-/** The text follows its words. */
+    /** The text follows its words. */
     void follow(Minutes minutes, RewordMinutes.Change change, Map<String, @Nullable Object> told) {
         reword.execute(
                 minutes,

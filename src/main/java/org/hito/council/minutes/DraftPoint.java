@@ -22,7 +22,8 @@ public record DraftPoint(UUID id, UUID minutes, int number, int place, @Nullable
      * @param discussed empty where nothing is told
      * @param recommendations of an advisory council, one per line
      */
-    public record Wording(UUID id, int ordinal, String title, String discussed, String recommendations, UUID by, Instant at) {}
+    public record Wording(
+            UUID id, int ordinal, String title, String discussed, String recommendations, UUID by, Instant at) {}
 
     public @Nullable UUID worded() {
         return wording == null ? null : wording.id();

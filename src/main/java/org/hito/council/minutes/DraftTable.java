@@ -104,7 +104,9 @@ class DraftTable {
     }
 
     void replaceRecord(UUID minutes, String record) {
-        jdbc.sql("UPDATE council_draft SET record = ? WHERE minutes = ?").params(record, minutes).update();
+        jdbc.sql("UPDATE council_draft SET record = ? WHERE minutes = ?")
+                .params(record, minutes)
+                .update();
     }
 
     void place(UUID point, int place) {

@@ -20,6 +20,4 @@ record DraftWords(MessageSource texts, Locale language) {
     String beside(String title) {
         return title.equals(texts.getMessage("council.draft.beside", null, OF_RECORD)) ? say("beside") : title;
     }
-
-    
 }

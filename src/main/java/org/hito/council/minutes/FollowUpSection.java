@@ -14,54 +14,77 @@ import org.jspecify.annotations.Nullable;
 /** The section after the points: one table of the conditions that were voted and the action items that were agreed. */
 final class FollowUpSection {
 
-private static final int POINT_COLUMN = 2;
+    private static final int POINT_COLUMN = 2;
 
-private FollowUpSection() {}
+    private FollowUpSection() {}
 
-static Part ofConditions(SessionSources sources, Wording words) {
-List<List<String>> rows = new ArrayList<>();
-for (AgendaPoint point : sources.session().agenda()) {
-sources.round(point).map(it -> sources.conditions().get(it.id())).orElse(List.of())
-.forEach(it -> rows.add(row(it.text(), "condition", point.number(), words.name(it.owner()), it.due(), words)));
-}
-return section(rows, words);
-}
+    static Part ofConditions(SessionSources sources, Wording words) {
+        List<List<String>> rows = new ArrayList<>();
+        for (AgendaPoint point : sources.session().agenda()) {
+            sources.round(point)
+                    .map(it -> sources.conditions().get(it.id()))
+                    .orElse(List.of())
+                    .forEach(it -> rows.add(
+                            row(it.text(), "condition", point.number(), words.name(it.owner()), it.due(), words)));
+        }
+        return section(rows, words);
+    }
 
-/** Adds the action items. A draft of an earlier release has no such section, and gets one only if there are any. */
-static Optional<Part> withTasks(MinutesText generated, List<AgreedTask> tasks, Wording words) {
-if (tasks.isEmpty()) { return find(generated); }
-List<List<String>> rows = new ArrayList<>(find(generated).map(Part::table).map(Table::rows).orElse(List.of()));
-for (AgreedTask task : tasks) {
-Agreed agreed = task.what();
-String owner = agreed.person() == null ? Objects.requireNonNullElse(agreed.name(), "") : words.name(agreed.person());
-rows.add(row(agreed.text(), "task", task.point(), owner, agreed.until(), words));
-}
-return Optional.of(section(rows, words));
-}
+    /** Adds the action items. A draft of an earlier release has no such section, and gets one only if there are any. */
+    static Optional<Part> withTasks(MinutesText generated, List<AgreedTask> tasks, Wording words) {
+        if (tasks.isEmpty()) {
+            return find(generated);
+        }
+        List<List<String>> rows = new ArrayList<>(
+                find(generated).map(Part::table).map(Table::rows).orElse(List.of()));
+        for (AgreedTask task : tasks) {
+            Agreed agreed = task.what();
+            String owner = agreed.person() == null
+                    ? Objects.requireNonNullElse(agreed.name(), "")
+                    : words.name(agreed.person());
+            rows.add(row(agreed.text(), "task", task.point(), owner, agreed.until(), words));
+        }
+        return Optional.of(section(rows, words));
+    }
 
-/** Only the rows of these points; empty if they have none. */
-static Optional<Part> extract(MinutesText text, Set<Integer> points) {
-List<String> numbers = points.stream().map(SessionMinutes::number).toList();
-return find(text).flatMap(part -> Optional.ofNullable(part.table())
-.map(table -> new Table(table.columns(), table.rows().stream().filter(it -> numbers.contains(it.get(POINT_COLUMN))).toList()))
-.filter(table -> !table.rows().isEmpty())
-.map(table -> section(part.heading(), List.of(), table)));
-}
+    /** Only the rows of these points; empty if they have none. */
+    static Optional<Part> extract(MinutesText text, Set<Integer> points) {
+        List<String> numbers = points.stream().map(SessionMinutes::number).toList();
+        return find(text).flatMap(part -> Optional.ofNullable(part.table())
+                .map(table -> new Table(
+                        table.columns(),
+                        table.rows().stream()
+                                .filter(it -> numbers.contains(it.get(POINT_COLUMN)))
+                                .toList()))
+                .filter(table -> !table.rows().isEmpty())
+                .map(table -> section(part.heading(), List.of(), table)));
+    }
 
-private static Optional<Part> find(MinutesText text) {
-return text.parts().stream().filter(it -> it.section() == MinutesText.Section.FOLLOW_UP).findFirst();
-}
+    private static Optional<Part> find(MinutesText text) {
+        return text.parts().stream()
+                .filter(it -> it.section() == MinutesText.Section.FOLLOW_UP)
+                .findFirst();
+    }
 
-private static List<String> row(String text, String kind, int point, String owner, LocalDate due, Wording words) {
-return List.of(Wording.line(text), words.say("follow-up." + kind), point == DraftPoint.BESIDE ? words.say("follow-up.other") : SessionMinutes.number(point), owner, words.day(due));
-}
+    private static List<String> row(String text, String kind, int point, String owner, LocalDate due, Wording words) {
+        return List.of(
+                Wording.line(text),
+                words.say("follow-up." + kind),
+                point == DraftPoint.BESIDE ? words.say("follow-up.other") : SessionMinutes.number(point),
+                owner,
+                words.day(due));
+    }
 
-private static Part section(List<List<String>> rows, Wording words) {
-return rows.isEmpty() ? section(words.say("follow-up"), List.of(words.say("follow-up.none")), null)
-: section(words.say("follow-up"), List.of(), words.table(rows, "description", "kind", "point", "owner", "due"));
-}
+    private static Part section(List<List<String>> rows, Wording words) {
+        return rows.isEmpty()
+                ? section(words.say("follow-up"), List.of(words.say("follow-up.none")), null)
+                : section(
+                        words.say("follow-up"),
+                        List.of(),
+                        words.table(rows, "description", "kind", "point", "owner", "due"));
+    }
 
-private static Part section(String heading, List<String> sentences, @Nullable Table table) {
-return new Part(2, heading, List.of(), sentences, table, null, MinutesText.Section.FOLLOW_UP);
-}
+    private static Part section(String heading, List<String> sentences, @Nullable Table table) {
+        return new Part(2, heading, List.of(), sentences, table, null, MinutesText.Section.FOLLOW_UP);
+    }
 }

@@ -80,7 +80,8 @@ class GatherSources {
         Map<UUID, Item> items = session.agenda().stream()
                 .map(point -> rounds.item(point.item()))
                 .collect(Collectors.toMap(Item::id, Function.identity(), (one, same) -> one));
-        Map<UUID, List<SetCondition>> conditions = voted.values().stream().collect(Collectors.toMap(Round::id, this::conditions));
+        Map<UUID, List<SetCondition>> conditions =
+                voted.values().stream().collect(Collectors.toMap(Round::id, this::conditions));
         Map<UUID, List<PhonedVote>> phoned =
                 voted.values().stream().collect(Collectors.toMap(Round::id, phonedVotes::counted));
         Map<UUID, List<Step>> told = voted.values().stream().collect(Collectors.toMap(Round::id, steps::of));
@@ -102,12 +103,21 @@ class GatherSources {
     }
 
     /** With the due dates that were voted, because the stored ones move with each extension. */
-private List<SetCondition> conditions(Round round) {
-Map<String, LocalDate> voted = round.conditions().stream().collect(Collectors.toMap(Condition::text, Condition::due));
-if (voted.isEmpty()) { return List.of(); }
-return jdbc.sql("SELECT text, due, owner FROM council_condition WHERE round = ? ORDER BY due, text").param(round.id()).query(SetCondition.class).list().stream()
-.map(it -> new SetCondition(it.text(), voted.getOrDefault(it.text(), it.due()), it.owner())).toList();
-}
+    private List<SetCondition> conditions(Round round) {
+        Map<String, LocalDate> voted =
+                round.conditions().stream().collect(Collectors.toMap(Condition::text, Condition::due));
+        if (voted.isEmpty()) {
+            return List.of();
+        }
+        return jdbc
+                .sql("SELECT text, due, owner FROM council_condition WHERE round = ? ORDER BY due, text")
+                .param(round.id())
+                .query(SetCondition.class)
+                .list()
+                .stream()
+                .map(it -> new SetCondition(it.text(), voted.getOrDefault(it.text(), it.due()), it.owner()))
+                .toList();
+    }
 
     private Set<UUID> approvals(Set<UUID> items) {
         return Set.copyOf(jdbc.sql("SELECT item FROM council_minutes_point WHERE item = ANY (?)")
@@ -136,11 +146,17 @@ return jdbc.sql("SELECT text, due, owner FROM council_condition WHERE round = ? 
         session.seats().forEach(seat -> Stream.concat(
                         Stream.ofNullable(seat.holder()), seat.sat().stream().map(Stay::person))
                 .forEach(ids::add));
-        session.seats().stream().flatMap(it -> it.sat().stream()).flatMap(it -> Stream.ofNullable(it.represents())).forEach(ids::add);
-session.officers().terms().forEach(it -> ids.add(it.person()));
-session.remarks().forEach(it -> ids.add(it.by()));
+        session.seats().stream()
+                .flatMap(it -> it.sat().stream())
+                .flatMap(it -> Stream.ofNullable(it.represents()))
+                .forEach(ids::add);
+        session.officers().terms().forEach(it -> ids.add(it.person()));
+        session.remarks().forEach(it -> ids.add(it.by()));
         session.agenda().stream().flatMap(it -> it.hands().stream()).forEach(it -> ids.add(it.recordedBy()));
-        voted.values().stream().flatMap(it -> it.roll().stream()).flatMap(it -> Stream.concat(it.people(), Stream.ofNullable(it.voter()))).forEach(ids::add);
+        voted.values().stream()
+                .flatMap(it -> it.roll().stream())
+                .flatMap(it -> Stream.concat(it.people(), Stream.ofNullable(it.voter())))
+                .forEach(ids::add);
         told.values().stream()
                 .flatMap(List::stream)
                 .filter(Step::objects)
@@ -150,6 +166,4 @@ session.remarks().forEach(it -> ids.add(it.by()));
         conditions.values().forEach(set -> set.forEach(it -> ids.add(it.owner())));
         return people.all(ids).values().stream().collect(Collectors.toMap(PersonView::id, PersonView::displayName));
     }
-
-    
 }

@@ -1,11 +1,11 @@
 package org.hito.council.minutes;
 
-import org.hito.identity.IdentityCheck;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.identity.IdentityCheck;
 import org.jspecify.annotations.Nullable;
 
 /**

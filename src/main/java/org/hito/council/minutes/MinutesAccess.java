@@ -42,7 +42,8 @@ public class MinutesAccess {
             InitiativeAccess access,
             SessionAccess sessions,
             People people,
-            Past past, SessionRecords records) {
+            Past past,
+            SessionRecords records) {
         this.past = past;
         this.table = table;
         this.bodies = bodies;
@@ -132,7 +133,9 @@ public class MinutesAccess {
                 .flatMap(it -> Stream.ofNullable(it.holder()))
                 .sorted(Comparator.comparing(it -> !attended.contains(it)))
                 .filter(it -> !it.equals(minutes.secretary()) && isActive(it))
-                .filter(it -> minutes.signature(SignsAs.SECRETARY).filter(signed -> signed.person().equals(it)).isEmpty())
+                .filter(it -> minutes.signature(SignsAs.SECRETARY)
+                        .filter(signed -> signed.person().equals(it))
+                        .isEmpty())
                 .findFirst();
     }
 

@@ -1,8 +1,8 @@
 package org.hito.council.minutes;
 
-import java.util.UUID;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.minutes.MinutesText.Fact;
@@ -67,7 +67,13 @@ public record MinutesClosing(String standing, List<Signed> signatures, List<Fact
                 .map(it -> new Signed(
                         office(minutes, as, it.person(), words),
                         words.name(it.person()),
-                        words.say("signed", Wording.line(it.statement()), words.moment(it.at())) + " " + words.texts().getMessage("identity.check.passed." + it.identity().method(), new Object[] {it.identity().provider()}, words.locale()),
+                        words.say("signed", Wording.line(it.statement()), words.moment(it.at())) + " "
+                                + words.texts()
+                                        .getMessage(
+                                                "identity.check.passed."
+                                                        + it.identity().method(),
+                                                new Object[] {it.identity().provider()},
+                                                words.locale()),
                         true))
                 .orElseGet(() -> new Signed(
                         office(minutes, as, as == SignsAs.CHAIR ? minutes.chair() : minutes.secretary(), words),
@@ -76,10 +82,12 @@ public record MinutesClosing(String standing, List<Signed> signatures, List<Fact
                         false));
     }
 
-/** The signature repeats what the text says about an acting officer. */
-private static String office(Minutes minutes, SignsAs as, UUID person, Wording words) {
-String acting = words.say("acting", words.name(person));
-boolean acted = minutes.in(words.locale().getLanguage()).parts().stream().flatMap(it -> it.facts().stream()).anyMatch(it -> it.value().contains(acting));
-return acted ? words.say("acting.office", words.constant(as)) : words.constant(as);
-}
+    /** The signature repeats what the text says about an acting officer. */
+    private static String office(Minutes minutes, SignsAs as, UUID person, Wording words) {
+        String acting = words.say("acting", words.name(person));
+        boolean acted = minutes.in(words.locale().getLanguage()).parts().stream()
+                .flatMap(it -> it.facts().stream())
+                .anyMatch(it -> it.value().contains(acting));
+        return acted ? words.say("acting.office", words.constant(as)) : words.constant(as);
+    }
 }

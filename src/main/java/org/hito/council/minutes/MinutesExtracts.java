@@ -27,73 +27,126 @@ import org.springframework.stereotype.Component;
 @Component("minutesExtracts")
 public class MinutesExtracts {
 
-/** The date and the place. The notice follows them, and may mention other matters. */
-private static final int HEADER_FACTS = 2;
+    /** The date and the place. The notice follows them, and may mention other matters. */
+    private static final int HEADER_FACTS = 2;
 
-private record Point(int number, UUID item, UUID initiative) {}
+    private record Point(int number, UUID item, UUID initiative) {}
 
-private final MinutesTable table;
-private final MinutesAccess access;
-private final MinutesPaper paper;
-private final SessionRecords sessions;
-private final RoundList rounds;
-private final Initiatives initiatives;
-private final Team team;
-private final CurrentActor actor;
+    private final MinutesTable table;
+    private final MinutesAccess access;
+    private final MinutesPaper paper;
+    private final SessionRecords sessions;
+    private final RoundList rounds;
+    private final Initiatives initiatives;
+    private final Team team;
+    private final CurrentActor actor;
 
-MinutesExtracts(MinutesTable table, MinutesAccess access, MinutesPaper paper, SessionRecords sessions, RoundList rounds, Initiatives initiatives, Team team, CurrentActor actor) {
-this.table = table; this.access = access; this.paper = paper; this.sessions = sessions; this.rounds = rounds; this.initiatives = initiatives; this.team = team; this.actor = actor; }
+    MinutesExtracts(
+            MinutesTable table,
+            MinutesAccess access,
+            MinutesPaper paper,
+            SessionRecords sessions,
+            RoundList rounds,
+            Initiatives initiatives,
+            Team team,
+            CurrentActor actor) {
+        this.table = table;
+        this.access = access;
+        this.paper = paper;
+        this.sessions = sessions;
+        this.rounds = rounds;
+        this.initiatives = initiatives;
+        this.team = team;
+        this.actor = actor;
+    }
 
-/** The initiatives that have an extract. Additional minutes are free text, so they have none. */
-public List<UUID> initiatives(Minutes minutes) { return points(minutes).map(Point::initiative).distinct().toList(); }
+    /** The initiatives that have an extract. Additional minutes are free text, so they have none. */
+    public List<UUID> initiatives(Minutes minutes) {
+        return points(minutes).map(Point::initiative).distinct().toList();
+    }
 
-/** The members of the initiative's team who may read its extract. */
-public Set<UUID> recipients(Minutes minutes, UUID initiative) {
-return team.of(initiative).stream().map(Team.Member::person).filter(recused(points(minutes, initiative)).negate()).collect(Collectors.toSet());
-}
+    /** The members of the initiative's team who may read its extract. */
+    public Set<UUID> recipients(Minutes minutes, UUID initiative) {
+        return team.of(initiative).stream()
+                .map(Team.Member::person)
+                .filter(recused(points(minutes, initiative)).negate())
+                .collect(Collectors.toSet());
+    }
 
-/** The extract, if the current user may read it. */
-public MinutesFile read(UUID id, UUID initiative, String language) {
-Minutes minutes = table.find(id).filter(it -> it.status() == MinutesStatus.SIGNED).filter(it -> team.has(initiative, actor.person()) || access.sees(it)).orElseThrow(MinutesExtracts::unknown);
-List<Point> points = points(minutes, initiative);
-if (recused(points).test(actor.person())) { throw new NotAllowed("problem.recused"); }
-return print(minutes, initiative, points, language);
-}
+    /** The extract, if the current user may read it. */
+    public MinutesFile read(UUID id, UUID initiative, String language) {
+        Minutes minutes = table.find(id)
+                .filter(it -> it.status() == MinutesStatus.SIGNED)
+                .filter(it -> team.has(initiative, actor.person()) || access.sees(it))
+                .orElseThrow(MinutesExtracts::unknown);
+        List<Point> points = points(minutes, initiative);
+        if (recused(points).test(actor.person())) {
+            throw new NotAllowed("problem.recused");
+        }
+        return print(minutes, initiative, points, language);
+    }
 
-/** The extract for one of its {@link #recipients}. */
-public MinutesFile print(Minutes minutes, UUID initiative, String language) { return print(minutes, initiative, points(minutes, initiative), language); }
+    /** The extract for one of its {@link #recipients}. */
+    public MinutesFile print(Minutes minutes, UUID initiative, String language) {
+        return print(minutes, initiative, points(minutes, initiative), language);
+    }
 
-/** The path of the extract that records a vote, or null unless it exists and the current user is on the team. */
-public @Nullable String path(UUID round) { return PastMoment.read() == null ? table.extractPath(round, actor.person()).orElse(null) : null; }
+    /** The path of the extract that records a vote, or null unless it exists and the current user is on the team. */
+    public @Nullable String path(UUID round) {
+        return PastMoment.read() == null
+                ? table.extractPath(round, actor.person()).orElse(null)
+                : null;
+    }
 
-private MinutesFile print(Minutes minutes, UUID initiative, List<Point> points, String language) {
-MinutesText text = minutes.in(language);
-Set<Integer> numbers = points.stream().map(Point::number).collect(Collectors.toSet());
-List<Part> own = text.parts().stream().filter(it -> numbers.contains(it.point())).toList();
-if (own.isEmpty()) { throw unknown(); }
-Part header = text.parts().get(0);
-List<Part> parts = new ArrayList<>();
-parts.add(new Part(2, header.heading(), header.facts().stream().limit(HEADER_FACTS).toList(), List.of(), null));
-text.parts().stream().filter(it -> it.section() == MinutesText.Section.QUORUM).forEach(parts::add);
-parts.addAll(own);
-FollowUpSection.extract(text, numbers).ifPresent(parts::add);
-List<Integer> correctedBy = table.all(minutes.correctedBy().stream().map(Minutes.Link::id).toList()).stream().filter(it -> it.status() == MinutesStatus.SIGNED).map(Minutes::number).sorted().toList();
-return paper.extract(minutes, parts, initiatives.get(initiative).name(), correctedBy, language);
-}
+    private MinutesFile print(Minutes minutes, UUID initiative, List<Point> points, String language) {
+        MinutesText text = minutes.in(language);
+        Set<Integer> numbers = points.stream().map(Point::number).collect(Collectors.toSet());
+        List<Part> own =
+                text.parts().stream().filter(it -> numbers.contains(it.point())).toList();
+        if (own.isEmpty()) {
+            throw unknown();
+        }
+        Part header = text.parts().get(0);
+        List<Part> parts = new ArrayList<>();
+        parts.add(new Part(
+                2, header.heading(), header.facts().stream().limit(HEADER_FACTS).toList(), List.of(), null));
+        text.parts().stream()
+                .filter(it -> it.section() == MinutesText.Section.QUORUM)
+                .forEach(parts::add);
+        parts.addAll(own);
+        FollowUpSection.extract(text, numbers).ifPresent(parts::add);
+        List<Integer> correctedBy = table
+                .all(minutes.correctedBy().stream().map(Minutes.Link::id).toList())
+                .stream()
+                .filter(it -> it.status() == MinutesStatus.SIGNED)
+                .map(Minutes::number)
+                .sorted()
+                .toList();
+        return paper.extract(minutes, parts, initiatives.get(initiative).name(), correctedBy, language);
+    }
 
-private Predicate<UUID> recused(List<Point> points) {
-List<Round> latest = points.stream().flatMap(it -> rounds.last(it.item()).stream()).toList();
-return person -> latest.stream().anyMatch(it -> it.papersClosedTo(person));
-}
+    private Predicate<UUID> recused(List<Point> points) {
+        List<Round> latest =
+                points.stream().flatMap(it -> rounds.last(it.item()).stream()).toList();
+        return person -> latest.stream().anyMatch(it -> it.papersClosedTo(person));
+    }
 
-private List<Point> points(Minutes minutes, UUID initiative) { return points(minutes).filter(it -> it.initiative().equals(initiative)).toList(); }
+    private List<Point> points(Minutes minutes, UUID initiative) {
+        return points(minutes).filter(it -> it.initiative().equals(initiative)).toList();
+    }
 
-private Stream<Point> points(Minutes minutes) {
-if (minutes.session() != null) {
-return sessions.of(minutes.session()).agenda().stream().flatMap(point -> Stream.ofNullable(point.initiative()).map(it -> new Point(point.number(), point.item(), it)));
-}
-return Stream.ofNullable(minutes.round()).map(it -> rounds.get(it).item()).flatMap(item -> Stream.ofNullable(item.initiative()).map(it -> new Point(1, item.id(), it)));
-}
+    private Stream<Point> points(Minutes minutes) {
+        if (minutes.session() != null) {
+            return sessions.of(minutes.session()).agenda().stream()
+                    .flatMap(point -> Stream.ofNullable(point.initiative())
+                            .map(it -> new Point(point.number(), point.item(), it)));
+        }
+        return Stream.ofNullable(minutes.round())
+                .map(it -> rounds.get(it).item())
+                .flatMap(item -> Stream.ofNullable(item.initiative()).map(it -> new Point(1, item.id(), it)));
+    }
 
-private static NotFound unknown() { return new NotFound("problem.minutes-not-found"); }
+    private static NotFound unknown() {
+        return new NotFound("problem.minutes-not-found");
+    }
 }

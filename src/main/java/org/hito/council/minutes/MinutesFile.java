@@ -4,7 +4,8 @@ package org.hito.council.minutes;
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record MinutesFile(String name, byte[] content) {
 
-static MinutesFile of(MinutesText text, byte[] content) {
-return new MinutesFile((text.title() + " - " + text.body()).replaceAll("[\\p{Cntrl}/\\\\]", " ") + ".pdf", content);
-}
+    static MinutesFile of(MinutesText text, byte[] content) {
+        return new MinutesFile(
+                (text.title() + " - " + text.body()).replaceAll("[\\p{Cntrl}/\\\\]", " ") + ".pdf", content);
+    }
 }

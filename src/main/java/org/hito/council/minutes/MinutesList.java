@@ -20,8 +20,8 @@ import org.springframework.stereotype.Component;
 public class MinutesList implements MinutesOfSession {
 
     /** The SQL condition that the current user reads {@code council_minutes m}; {@link #bind} sets its parameters. */
-    static final String READABLE =
-            "(:everything OR m.body = ANY (:bodies) OR :person IN (m.chair, m.secretary) OR %s)".formatted(MinutesTable.OF_TENURE);
+    static final String READABLE = "(:everything OR m.body = ANY (:bodies) OR :person IN (m.chair, m.secretary) OR %s)"
+            .formatted(MinutesTable.OF_TENURE);
 
     private final JdbcClient jdbc;
     private final MinutesTable table;
@@ -49,11 +49,11 @@ public class MinutesList implements MinutesOfSession {
     public PageOf<Minutes> page(Filter filter, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
         var query = bind(jdbc.sql("SELECT id, drafted_at FROM council_minutes m WHERE " + READABLE
-                                + (filter.body() == null ? "" : " AND body = :body")
-                                + (filter.session() == null ? "" : " AND session = :session")
-                                + (filter.status() == null ? "" : " AND status = :status")
-                                + (cursor == null ? "" : " AND (drafted_at, id) < (:at, :id)")
-                                + " ORDER BY drafted_at DESC, id DESC LIMIT :rows"))
+                        + (filter.body() == null ? "" : " AND body = :body")
+                        + (filter.session() == null ? "" : " AND session = :session")
+                        + (filter.status() == null ? "" : " AND status = :status")
+                        + (cursor == null ? "" : " AND (drafted_at, id) < (:at, :id)")
+                        + " ORDER BY drafted_at DESC, id DESC LIMIT :rows"))
                 .param("rows", limit + 1);
         query = filter.body() == null ? query : query.param("body", filter.body());
         query = filter.session() == null ? query : query.param("session", filter.session());

@@ -65,43 +65,72 @@ public class MinutesPaper {
         if (paper.isPresent() && !signed.intact(minutes, language, paper.get())) {
             throw new MinutesChanged(minutes);
         }
-        return paper.orElseGet(() -> print(
+        return paper.orElseGet(() -> print(minutes, null, language, differs(minutes)));
+    }
+
+    /** The file of {@link #of}, with its name. */
+    public MinutesFile file(Minutes minutes, String language) {
+        return MinutesFile.of(minutes.in(language), of(minutes, language));
+    }
+
+    /** The voting log. It is printed from the text of the minutes, so their digest covers it. */
+    public MinutesFile annex(Minutes minutes, String language) {
+        MinutesText text = minutes.in(language);
+        if (text.annex().isEmpty()) {
+            throw new NotFound("problem.minutes-without-annex");
+        }
+        Wording words = wording(language);
+        return excerpt(
                 minutes,
-                null,
-                language,
-                differs(minutes)));
-}
+                new MinutesText(words.say("annex.title", text.title()), text.body(), text.annex()),
+                closing(minutes, words.locale()),
+                List.of(),
+                language);
+    }
 
-/** The file of {@link #of}, with its name. */
-public MinutesFile file(Minutes minutes, String language) { return MinutesFile.of(minutes.in(language), of(minutes, language)); }
+    /** @param correctedBy the numbers of the signed additional minutes */
+    MinutesFile extract(
+            Minutes minutes, List<Part> parts, String initiative, List<Integer> correctedBy, String language) {
+        MinutesText text = minutes.in(language);
+        Wording words = wording(language);
+        MinutesClosing closing = closing(minutes, words.locale());
+        List<String> notes = new ArrayList<>();
+        notes.add(words.say(
+                "extract.note",
+                initiative,
+                words.list(closing.signatures().stream()
+                        .map(it -> words.say("seat", it.name(), it.as()))
+                        .toList())));
+        correctedBy.forEach(it -> notes.add(words.say("extract.corrected", SessionMinutes.number(it))));
+        return excerpt(
+                minutes,
+                new MinutesText(words.say("extract.title", text.title()), text.body(), parts),
+                closing,
+                notes,
+                language);
+    }
 
-/** The voting log. It is printed from the text of the minutes, so their digest covers it. */
-public MinutesFile annex(Minutes minutes, String language) {
-MinutesText text = minutes.in(language);
-if (text.annex().isEmpty()) { throw new NotFound("problem.minutes-without-annex"); }
-Wording words = wording(language);
-return excerpt(minutes, new MinutesText(words.say("annex.title", text.title()), text.body(), text.annex()), closing(minutes, words.locale()), List.of(), language);
-}
+    /** Only the minutes themselves have signature lines. */
+    private MinutesFile excerpt(
+            Minutes minutes, MinutesText text, MinutesClosing closing, List<String> notes, String language) {
+        return MinutesFile.of(
+                text,
+                print(
+                        minutes,
+                        text,
+                        new MinutesClosing(closing.standing(), List.of(), closing.proofs()),
+                        notes,
+                        language,
+                        differs(minutes)));
+    }
 
-/** @param correctedBy the numbers of the signed additional minutes */
-MinutesFile extract(Minutes minutes, List<Part> parts, String initiative, List<Integer> correctedBy, String language) {
-MinutesText text = minutes.in(language);
-Wording words = wording(language);
-MinutesClosing closing = closing(minutes, words.locale());
-List<String> notes = new ArrayList<>();
-notes.add(words.say("extract.note", initiative, words.list(closing.signatures().stream().map(it -> words.say("seat", it.name(), it.as())).toList())));
-correctedBy.forEach(it -> notes.add(words.say("extract.corrected", SessionMinutes.number(it))));
-return excerpt(minutes, new MinutesText(words.say("extract.title", text.title()), text.body(), parts), closing, notes, language);
-}
+    private Wording wording(String language) {
+        return new Wording(texts, Locale.forLanguageTag(language), calendar, Map.of());
+    }
 
-/** Only the minutes themselves have signature lines. */
-private MinutesFile excerpt(Minutes minutes, MinutesText text, MinutesClosing closing, List<String> notes, String language) {
-return MinutesFile.of(text, print(minutes, text, new MinutesClosing(closing.standing(), List.of(), closing.proofs()), notes, language, differs(minutes)));
-}
-
-private Wording wording(String language) { return new Wording(texts, Locale.forLanguageTag(language), calendar, Map.of()); }
-
-private boolean differs(Minutes minutes) { return !differences.on("/minutes/" + minutes.id()).isEmpty(); }
+    private boolean differs(Minutes minutes) {
+        return !differences.on("/minutes/" + minutes.id()).isEmpty();
+    }
 
     /** The same, changed or not: for a proof, whose reader holds it against the trail. */
     public byte[] asItLies(Minutes minutes, String language) {
@@ -123,18 +152,36 @@ private boolean differs(Minutes minutes) { return !differences.on("/minutes/" + 
     }
 
     private byte[] print(Minutes minutes, @Nullable String checkpoint, String language, boolean warned) {
-        return print(minutes, minutes.in(language), closing(minutes, checkpoint, Locale.forLanguageTag(language)), List.of(), language, warned);
-}
+        return print(
+                minutes,
+                minutes.in(language),
+                closing(minutes, checkpoint, Locale.forLanguageTag(language)),
+                List.of(),
+                language,
+                warned);
+    }
 
-private byte[] print(Minutes minutes, MinutesText text, MinutesClosing closing, List<String> notes, String language, boolean warned) {
+    private byte[] print(
+            Minutes minutes,
+            MinutesText text,
+            MinutesClosing closing,
+            List<String> notes,
+            String language,
+            boolean warned) {
         Map<String, Object> values = new HashMap<>();
         values.put("language", language);
-        values.put("text", text); values.put("notes", notes);
+        values.put("text", text);
+        values.put("notes", notes);
         values.put("warned", warned);
         values.put("closing", closing);
         values.put("running", text.title() + " · " + text.body());
-        return printer.print(
-                new PdfSheet("council/minutes-paper", values, Locale.forLanguageTag(language), id(minutes, language + text.title() + notes), lastChange(minutes), true));
+        return printer.print(new PdfSheet(
+                "council/minutes-paper",
+                values,
+                Locale.forLanguageTag(language),
+                id(minutes, language + text.title() + notes),
+                lastChange(minutes),
+                true));
     }
 
     /** What stands below the text: approval, signatures and what proves them. */

@@ -76,7 +76,8 @@ class MinutesRecords implements RecordDeclaration {
                         "council.minutes-commented",
                         "council.minutes-corrected",
                         "council.minutes-drafted",
-                        "council.minutes-rearranged", "council.minutes-redrafted",
+                        "council.minutes-rearranged",
+                        "council.minutes-redrafted",
                         "council.minutes-shared",
                         "council.minutes-signature-refused",
                         "council.minutes-signed",
@@ -96,7 +97,11 @@ class MinutesRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                         MINUTES,
-                        Set.of("council.minutes-drafted", "council.minutes-worded", "council.minutes-rearranged", "council.minutes-redrafted"),
+                        Set.of(
+                                "council.minutes-drafted",
+                                "council.minutes-worded",
+                                "council.minutes-rearranged",
+                                "council.minutes-redrafted"),
                         List.of(MINUTES),
                         List.of("number", "digest", "digestOfCopy"),
                         LAST,
@@ -164,7 +169,13 @@ class MinutesRecords implements RecordDeclaration {
                                         FROM council_minutes_signature s JOIN council_minutes m ON m.id = s.minutes
                                         """))
                         .since("signedAt"),
-new Comparison(MINUTES, Set.of("council.minutes-signed"), List.of(MINUTES, "signsAs"), List.of("identityCheck", "provider"), COPY, of(
+                new Comparison(
+                        MINUTES,
+                        Set.of("council.minutes-signed"),
+                        List.of(MINUTES, "signsAs"),
+                        List.of("identityCheck", "provider"),
+                        COPY,
+                        of(
                                 """
                                 SELECT s.minutes, m.body, s.signs_as AS "signsAs", s.method AS "identityCheck", s.provider
                                 FROM council_minutes_signature s JOIN council_minutes m ON m.id = s.minutes

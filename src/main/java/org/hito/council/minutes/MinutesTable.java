@@ -111,7 +111,9 @@ class MinutesTable {
                         signature.as().name(),
                         signature.person(),
                         signature.statement(),
-                        Timestamp.from(signature.at()), signature.identity().method().name()).param(signature.identity().provider())
+                        Timestamp.from(signature.at()),
+                        signature.identity().method().name())
+                .param(signature.identity().provider())
                 .update();
     }
 
@@ -237,15 +239,20 @@ class MinutesTable {
                         row.getObject("carried_by", UUID.class));
     }
 
-/** The path of the extract of the signed minutes that record a round, if the person is on its initiative's team. */
-Optional<String> extractPath(UUID round, UUID person) {
-return jdbc.sql("""
+    /** The path of the extract of the signed minutes that record a round, if the person is on its initiative's team. */
+    Optional<String> extractPath(UUID round, UUID person) {
+        return jdbc.sql(
+                        """
                         SELECT '/minutes/' || m.id || '/extracts/' || i.initiative
                         FROM council_round r JOIN council_item i ON i.id = r.item
                         JOIN hito_past.team_today t ON t.initiative = i.initiative AND t.person = :person
                         JOIN council_minutes m ON m.status = 'SIGNED' AND (m.round = :round
                           OR m.session = (SELECT p.session FROM council_session_point p WHERE p.round = :round LIMIT 1))
                         WHERE r.id = :round LIMIT 1
-                        """).param("round", round).param("person", person).query(String.class).optional();
-}
+                        """)
+                .param("round", round)
+                .param("person", person)
+                .query(String.class)
+                .optional();
+    }
 }

@@ -39,19 +39,28 @@ public record MinutesText(
             List<Fact> facts,
             List<String> sentences,
             @Nullable Table table,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer point, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Section section) {
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer point,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Section section) {
 
-public Part(int level, String heading, List<Fact> facts, List<String> sentences, @Nullable Table table, @Nullable Integer point) {
-this(level, heading, facts, sentences, table, point, null);
-}
+        public Part(
+                int level,
+                String heading,
+                List<Fact> facts,
+                List<String> sentences,
+                @Nullable Table table,
+                @Nullable Integer point) {
+            this(level, heading, facts, sentences, table, point, null);
+        }
 
         public Part(int level, String heading, List<Fact> facts, List<String> sentences, @Nullable Table table) {
             this(level, heading, facts, sentences, table, null);
         }
 
-        Part as(Section marked) { return new Part(level, heading, facts, sentences, table, point, marked); }
+        Part as(Section marked) {
+            return new Part(level, heading, facts, sentences, table, point, marked);
+        }
 
-Part of(int number) {
+        Part of(int number) {
             return new Part(level, heading, facts, sentences, table, number);
         }
 
@@ -67,9 +76,12 @@ Part of(int number) {
     }
 
     @Schema(name = "MinutesSection")
-public enum Section { QUORUM, FOLLOW_UP }
+    public enum Section {
+        QUORUM,
+        FOLLOW_UP
+    }
 
-public record Fact(String label, String value) {}
+    public record Fact(String label, String value) {}
 
     /** @param rows the first cell of each names it */
     public record Table(List<String> columns, List<List<String>> rows) {

@@ -92,7 +92,9 @@ class MinutesTrail {
         trail.record(of(minutes, "council.minutes-signed")
                 .with("signsAs", signature.as().name())
                 .with("statement", signature.statement())
-                .with("identityCheck", signature.identity().method().name()).with("provider", signature.identity().provider()).with("signedAt", signature.at().toString())
+                .with("identityCheck", signature.identity().method().name())
+                .with("provider", signature.identity().provider())
+                .with("signedAt", signature.at().toString())
                 .with("digest", minutes.digest()));
     }
 

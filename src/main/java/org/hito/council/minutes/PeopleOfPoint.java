@@ -1,13 +1,13 @@
 package org.hito.council.minutes;
 
-import org.hito.council.body.Body;
-import org.hito.council.body.Bodies;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.council.body.Bodies;
+import org.hito.council.body.Body;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.SessionRecords;
 import org.hito.identity.People;
@@ -26,8 +26,8 @@ class PeopleOfPoint {
     private final People people;
     private final Bodies bodies;
 
-    PeopleOfPoint(DraftReaders readers, SessionRecords sessions, AgreeTasks agreed, Team team, People people,
-            Bodies bodies) {
+    PeopleOfPoint(
+            DraftReaders readers, SessionRecords sessions, AgreeTasks agreed, Team team, People people, Bodies bodies) {
         this.readers = readers;
         this.sessions = sessions;
         this.agreed = agreed;

@@ -1,6 +1,5 @@
 package org.hito.council.minutes;
 
-import org.hito.council.item.ItemKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -9,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.item.FrozenText;
 import org.hito.council.item.Item;
+import org.hito.council.item.ItemKind;
 import org.hito.council.minutes.MinutesText.Part;
 import org.hito.council.round.Round;
 import org.hito.council.session.AgendaPoint;
@@ -17,77 +17,119 @@ import org.hito.council.session.AgendaStatus;
 /** Writes one point of the agenda: a summary of the matter, then the decision. */
 final class PointMinutes {
 
-/** The voting log has the full text of a longer question. */
-static final int SUMMARY_LINES = 3;
+    /** The voting log has the full text of a longer question. */
+    static final int SUMMARY_LINES = 3;
 
-private final SessionSources sources;
-private final AgendaPoint point;
-private final Item item;
-private final Wording words;
+    private final SessionSources sources;
+    private final AgendaPoint point;
+    private final Item item;
+    private final Wording words;
 
-PointMinutes(SessionSources sources, AgendaPoint point, Wording words) {
-this.sources = sources; this.point = point;
-this.item = Objects.requireNonNull(sources.items().get(point.item()));
-this.words = words;
-}
+    PointMinutes(SessionSources sources, AgendaPoint point, Wording words) {
+        this.sources = sources;
+        this.point = point;
+        this.item = Objects.requireNonNull(sources.items().get(point.item()));
+        this.words = words;
+    }
 
-List<Part> write() {
-if (point.status() == AgendaStatus.WAITING || point.status() == AgendaStatus.LEFT_OUT) {
-String grounds = point.grounds() == null ? "" : " " + words.say("grounds", Wording.sentence(point.grounds()));
-return List.of(opening(Stream.concat(Stream.of(words.say("left-out") + grounds),
-sources.round(point).stream().flatMap(it -> new VoteStatements(sources, it, words).write().stream())).toList()));
-}
-if (point.slot().last()) { return List.of(opening(List.of(words.say("any-other")))); }
-if (sources.body().advisory()) { return List.of(opening(summary())); }
-return List.of(opening(summary()), words.part(point.heard() ? "conclusion" : "resolution", decision()).of(point.number()));
-}
+    List<Part> write() {
+        if (point.status() == AgendaStatus.WAITING || point.status() == AgendaStatus.LEFT_OUT) {
+            String grounds =
+                    point.grounds() == null ? "" : " " + words.say("grounds", Wording.sentence(point.grounds()));
+            return List.of(opening(Stream.concat(
+                            Stream.of(words.say("left-out") + grounds),
+                            sources.round(point).stream()
+                                    .flatMap(it -> new VoteStatements(sources, it, words).write().stream()))
+                    .toList()));
+        }
+        if (point.slot().last()) {
+            return List.of(opening(List.of(words.say("any-other"))));
+        }
+        if (sources.body().advisory()) {
+            return List.of(opening(summary()));
+        }
+        return List.of(
+                opening(summary()),
+                words.part(point.heard() ? "conclusion" : "resolution", decision())
+                        .of(point.number()));
+    }
 
-private Part opening(List<String> sentences) {
-return new Part(2, words.say("point", SessionMinutes.number(point.number()), sources.title(point, words)), List.of(), sentences, null, point.number());
-}
+    private Part opening(List<String> sentences) {
+        return new Part(
+                2,
+                words.say("point", SessionMinutes.number(point.number()), sources.title(point, words)),
+                List.of(),
+                sentences,
+                null,
+                point.number());
+    }
 
-private List<String> summary() {
-if (sources.approvals().contains(item.id())) { return List.of(words.say("summary.minutes")); }
-List<String> lines = new ArrayList<>(question());
-String context = context();
-if (!context.isEmpty()) { lines.add(context); }
-return lines;
-}
+    private List<String> summary() {
+        if (sources.approvals().contains(item.id())) {
+            return List.of(words.say("summary.minutes"));
+        }
+        List<String> lines = new ArrayList<>(question());
+        String context = context();
+        if (!context.isEmpty()) {
+            lines.add(context);
+        }
+        return lines;
+    }
 
-private String context() {
-List<String> sentences = new ArrayList<>();
-Optional.ofNullable(item.initiative()).map(sources.initiatives()::get)
-.filter(it -> !point.title().contains(it))
-.ifPresent(it -> sentences.add(words.say("summary.initiative", it)));
-if (point.slot().presenter() != null) { sentences.add(Wording.sentence(words.say("summary.presenter", point.slot().presenter()))); }
-if (item.submission() > 1) { sentences.add(words.count("summary.resubmitted", item.submission() - 1)); }
-if (!item.parties().isEmpty()) { sentences.add(Wording.sentence(words.say("summary.parties", words.list(item.parties())))); }
-return String.join(" ", sentences);
-}
+    private String context() {
+        List<String> sentences = new ArrayList<>();
+        Optional.ofNullable(item.initiative())
+                .map(sources.initiatives()::get)
+                .filter(it -> !point.title().contains(it))
+                .ifPresent(it -> sentences.add(words.say("summary.initiative", it)));
+        if (point.slot().presenter() != null) {
+            sentences.add(
+                    Wording.sentence(words.say("summary.presenter", point.slot().presenter())));
+        }
+        if (item.submission() > 1) {
+            sentences.add(words.count("summary.resubmitted", item.submission() - 1));
+        }
+        if (!item.parties().isEmpty()) {
+            sentences.add(Wording.sentence(words.say("summary.parties", words.list(item.parties()))));
+        }
+        return String.join(" ", sentences);
+    }
 
-/** Quotes the request, because its claims are the submitter's and not those of the people who sign. */
-private List<String> question() {
-List<String> lines = sources.question(item, words);
-if (point.heard() || lines.isEmpty()) { return lines; }
-boolean whole = lines.size() <= SUMMARY_LINES || point.round() == null;
-// A shortened text stops before a list, so that none is cut short.
-String quoted = (whole ? lines.stream() : lines.stream().limit(SUMMARY_LINES).takeWhile(it -> !it.endsWith(":") && !it.startsWith(FrozenText.BULLET)))
-.map(Wording::sentence).collect(Collectors.joining(" "));
-if (!whole && item.kind() == ItemKind.MILESTONE) {
-// The text of a milestone ends with what the council is asked to do.
-quoted += " […] " + lines.get(lines.size() - 1);
-}
-String request = quoted.isEmpty() ? "" : words.say("summary.request", words.quote(quoted));
-return List.of(whole ? request : (request + " " + words.say("asked.in-annex")).strip());
-}
+    /** Quotes the request, because its claims are the submitter's and not those of the people who sign. */
+    private List<String> question() {
+        List<String> lines = sources.question(item, words);
+        if (point.heard() || lines.isEmpty()) {
+            return lines;
+        }
+        boolean whole = lines.size() <= SUMMARY_LINES || point.round() == null;
+        // A shortened text stops before a list, so that none is cut short.
+        String quoted = (whole
+                        ? lines.stream()
+                        : lines.stream()
+                                .limit(SUMMARY_LINES)
+                                .takeWhile(it -> !it.endsWith(":") && !it.startsWith(FrozenText.BULLET)))
+                .map(Wording::sentence)
+                .collect(Collectors.joining(" "));
+        if (!whole && item.kind() == ItemKind.MILESTONE) {
+            // The text of a milestone ends with what the council is asked to do.
+            quoted += " […] " + lines.get(lines.size() - 1);
+        }
+        String request = quoted.isEmpty() ? "" : words.say("summary.request", words.quote(quoted));
+        return List.of(whole ? request : (request + " " + words.say("asked.in-annex")).strip());
+    }
 
-private List<String> decision() {
-if (point.heard()) { return List.of(words.say("noted")); }
-Round round = sources.round(point).orElse(null);
-if (round == null) { return List.of(words.say("undecided.quorum") + " " + words.count("rule.unopened", point.present(), point.needed())); }
-List<String> lines = new ArrayList<>();
-lines.add(new DecisionText(round, words).write());
-lines.addAll(new VoteStatements(sources, round, words).write());
-return lines;
-}
+    private List<String> decision() {
+        if (point.heard()) {
+            return List.of(words.say("noted"));
+        }
+        Round round = sources.round(point).orElse(null);
+        if (round == null) {
+            return List.of(words.say("undecided.quorum") + " "
+                    + words.count("rule.unopened", point.present(), point.needed()));
+        }
+        List<String> lines = new ArrayList<>();
+        lines.add(new DecisionText(round, words).write());
+        lines.addAll(new VoteStatements(sources, round, words).write());
+        return lines;
+    }
 }

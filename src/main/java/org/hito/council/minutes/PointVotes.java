@@ -72,7 +72,10 @@ final class PointVotes {
                 words.table(
                         voted.roll().stream()
                                 .map(seat -> List.of(
-                                        seat.institution(), new Voters(sources, voted, words).name(seat), vote(voted, seat, choice), reasons(seat)))
+                                        seat.institution(),
+                                        new Voters(sources, voted, words).name(seat),
+                                        vote(voted, seat, choice),
+                                        reasons(seat)))
                                 .toList(),
                         "seat",
                         "voter",
@@ -92,7 +95,10 @@ final class PointVotes {
     private Stream<Fact> marks(ChoiceCount count) {
         return IntStream.rangeClosed(1, count.result().votes().size())
                 .mapToObj(it -> new Fact(
-                        count.withdrawn().contains(it) ? words.say("withdrawn", count.choice().option(it).name()) : count.choice().option(it).name(),
+                        count.withdrawn().contains(it)
+                                ? words.say(
+                                        "withdrawn", count.choice().option(it).name())
+                                : count.choice().option(it).name(),
                         SessionMinutes.number(count.result().votes().get(it - 1))));
     }
 

@@ -11,5 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param others unknown keys, which are rejected
  */
-public record SentFormalities(@Schema(allowableValues = {"ORDINARY", "EXTRAORDINARY"}) @Nullable String type, @Nullable Boolean agendaApproved,
-@JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}
+public record SentFormalities(
+        @Schema(allowableValues = {"ORDINARY", "EXTRAORDINARY"}) @Nullable String type,
+        @Nullable Boolean agendaApproved,
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {}

@@ -1,7 +1,5 @@
 package org.hito.council.minutes;
 
-import org.hito.council.session.AttendanceMode;
-import org.hito.council.session.SessionMode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,103 +8,146 @@ import org.hito.council.minutes.MinutesText.Part;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Call;
 import org.hito.council.session.AgendaStatus;
+import org.hito.council.session.AttendanceMode;
 import org.hito.council.session.Session;
+import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionType;
 import org.hito.council.session.Stay;
 
 /** Writes the minutes of a session in one language. It states only what was recorded. */
 final class SessionMinutes {
 
-private final SessionSources sources;
-private final Session session;
-private final Instant began;
-private final Instant ended;
-private final Wording words;
+    private final SessionSources sources;
+    private final Session session;
+    private final Instant began;
+    private final Instant ended;
+    private final Wording words;
 
-SessionMinutes(SessionSources sources, Wording words) {
-this.sources = sources;
-this.session = sources.session();
-this.began = Objects.requireNonNull(session.started());
-this.ended = Objects.requireNonNullElse(session.ended(), began);
-this.words = words;
-}
+    SessionMinutes(SessionSources sources, Wording words) {
+        this.sources = sources;
+        this.session = sources.session();
+        this.began = Objects.requireNonNull(session.started());
+        this.ended = Objects.requireNonNullElse(session.ended(), began);
+        this.words = words;
+    }
 
-MinutesText write(int number) {
-VotingLog log = new VotingLog(sources, words);
-List<Part> parts = new ArrayList<>();
-parts.add(header());
-parts.addAll(new AttendanceText(sources, words).write());
-parts.add(words.section(sources.body().advisory() ? "roll-call" : "quorum", List.of(quorum())).as(MinutesText.Section.QUORUM));
-parts.add(agenda());
-session.agenda().forEach(it -> parts.addAll(new PointMinutes(sources, it, words).write()));
-parts.add(FollowUpSection.ofConditions(sources, words));
-parts.add(statements());
-parts.add(close());
-parts.add(log.listing());
-return new MinutesText(words.say("title", number(number)), sources.body().name(), parts, log.write());
-}
+    MinutesText write(int number) {
+        VotingLog log = new VotingLog(sources, words);
+        List<Part> parts = new ArrayList<>();
+        parts.add(header());
+        parts.addAll(new AttendanceText(sources, words).write());
+        parts.add(words.section(sources.body().advisory() ? "roll-call" : "quorum", List.of(quorum()))
+                .as(MinutesText.Section.QUORUM));
+        parts.add(agenda());
+        session.agenda().forEach(it -> parts.addAll(new PointMinutes(sources, it, words).write()));
+        parts.add(FollowUpSection.ofConditions(sources, words));
+        parts.add(statements());
+        parts.add(close());
+        parts.add(log.listing());
+        return new MinutesText(
+                words.say("title", number(number)), sources.body().name(), parts, log.write());
+    }
 
-/** As text, because a message would add a thousands separator. */
-static String number(int number) { return Integer.toString(number); }
+    /** As text, because a message would add a thousands separator. */
+    static String number(int number) {
+        return Integer.toString(number);
+    }
 
-private Part header() {
-SessionType type = session.formalities().type();
-String convened = words.say(session.secondCall() ? "convened.second" : "convened.first", words.name(session.convenedBy()), words.day(session.convenedAt()), words.moment(session.planned()));
-return new Part(2, type == null ? words.say("session") : words.constant(type),
-List.of(
-words.fact("date", words.say("from-to", words.day(began), words.hour(began), endTime())),
-words.fact("place", words.say("place." + mode(), Wording.line(session.place()))),
-words.fact("convened", startedEarly() ? convened + " " + words.say("convened.early") : convened),
-words.fact("notice", Wording.sentence(sources.own().notice(session.notice(), words.locale())))),
-List.of(), null);
-}
+    private Part header() {
+        SessionType type = session.formalities().type();
+        String convened = words.say(
+                session.secondCall() ? "convened.second" : "convened.first",
+                words.name(session.convenedBy()),
+                words.day(session.convenedAt()),
+                words.moment(session.planned()));
+        return new Part(
+                2,
+                type == null ? words.say("session") : words.constant(type),
+                List.of(
+                        words.fact("date", words.say("from-to", words.day(began), words.hour(began), endTime())),
+                        words.fact("place", words.say("place." + mode(), Wording.line(session.place()))),
+                        words.fact(
+                                "convened", startedEarly() ? convened + " " + words.say("convened.early") : convened),
+                        words.fact("notice", Wording.sentence(sources.own().notice(session.notice(), words.locale())))),
+                List.of(),
+                null);
+    }
 
-/** A session is mixed if somebody attended in another way than the invitation said. */
-private SessionMode mode() {
-boolean asConvened = session.seats().stream().flatMap(it -> it.sat().stream()).allMatch(it -> it.mode() == AttendanceMode.SUBSTITUTE || it.mode() == session.mode().attended());
-return asConvened ? session.mode() : SessionMode.MIXED;
-}
+    /** A session is mixed if somebody attended in another way than the invitation said. */
+    private SessionMode mode() {
+        boolean asConvened = session.seats().stream()
+                .flatMap(it -> it.sat().stream())
+                .allMatch(it -> it.mode() == AttendanceMode.SUBSTITUTE
+                        || it.mode() == session.mode().attended());
+        return asConvened ? session.mode() : SessionMode.MIXED;
+    }
 
-private boolean startedEarly() {
-return session.isEarly(began) && session.seats().stream().allMatch(it -> it.holder() == null || began.equals(it.arrived()));
-}
+    private boolean startedEarly() {
+        return session.isEarly(began)
+                && session.seats().stream().allMatch(it -> it.holder() == null || began.equals(it.arrived()));
+    }
 
-private String endTime() {
-return words.day(began).equals(words.day(ended)) ? words.hour(ended) : words.say("hour-of-day", words.hour(ended), words.day(ended));
-}
+    private String endTime() {
+        return words.day(began).equals(words.day(ended))
+                ? words.hour(ended)
+                : words.say("hour-of-day", words.hour(ended), words.day(ended));
+    }
 
-private String quorum() {
-int members = (int) session.seats().stream().filter(it -> it.holder() != null || !it.sat().isEmpty()).count();
-if (sources.body().advisory()) {
-int attended = (int) session.seats().stream().filter(it -> !it.sat().isEmpty()).count();
-return words.count("quorum.advisory", attended, members);
-}
-int needed = sources.votes().findFirst().map(Round::rule).orElse(sources.body().rule()).quorumOf(members, new Call(true, session.secondCall()));
-int present = presentAt(began);
-String counted = words.count("quorum.opening", present, members, needed) + " ";
-if (present >= needed) { return counted + words.say("quorum.verified"); }
-return counted + session.seats().stream().flatMap(it -> it.sat().stream()).map(Stay::from).sorted().filter(it -> presentAt(it) >= needed).findFirst()
-.map(it -> words.say("quorum.later", words.hour(it))).orElseGet(() -> words.say("quorum.never"));
-}
+    private String quorum() {
+        int members = (int) session.seats().stream()
+                .filter(it -> it.holder() != null || !it.sat().isEmpty())
+                .count();
+        if (sources.body().advisory()) {
+            int attended = (int)
+                    session.seats().stream().filter(it -> !it.sat().isEmpty()).count();
+            return words.count("quorum.advisory", attended, members);
+        }
+        int needed = sources.votes()
+                .findFirst()
+                .map(Round::rule)
+                .orElse(sources.body().rule())
+                .quorumOf(members, new Call(true, session.secondCall()));
+        int present = presentAt(began);
+        String counted = words.count("quorum.opening", present, members, needed) + " ";
+        if (present >= needed) {
+            return counted + words.say("quorum.verified");
+        }
+        return counted
+                + session.seats().stream()
+                        .flatMap(it -> it.sat().stream())
+                        .map(Stay::from)
+                        .sorted()
+                        .filter(it -> presentAt(it) >= needed)
+                        .findFirst()
+                        .map(it -> words.say("quorum.later", words.hour(it)))
+                        .orElseGet(() -> words.say("quorum.never"));
+    }
 
-private int presentAt(Instant at) {
-return (int) session.seats().stream().filter(seat -> seat.sat().stream().anyMatch(it -> it.covers(at))).count();
-}
+    private int presentAt(Instant at) {
+        return (int) session.seats().stream()
+                .filter(seat -> seat.sat().stream().anyMatch(it -> it.covers(at)))
+                .count();
+    }
 
-private Part agenda() {
-List<String> lines = new ArrayList<>();
-lines.add(words.say(session.formalities().agendaApproved() ? "agenda.approved" : "agenda.listed"));
-session.agenda().forEach(it -> lines.add(words.say("agenda.entry", number(it.number()), sources.title(it, words))));
-return words.section("agenda", lines);
-}
+    private Part agenda() {
+        List<String> lines = new ArrayList<>();
+        lines.add(words.say(session.formalities().agendaApproved() ? "agenda.approved" : "agenda.listed"));
+        session.agenda()
+                .forEach(it -> lines.add(words.say("agenda.entry", number(it.number()), sources.title(it, words))));
+        return words.section("agenda", lines);
+    }
 
-private Part statements() {
-List<String> lines = session.remarks().stream().map(it -> words.say("statement", words.name(it.by()), Wording.sentence(it.text()))).toList();
-return words.section("remarks", lines.isEmpty() ? List.of(words.say("remarks.none")) : lines);
-}
+    private Part statements() {
+        List<String> lines = session.remarks().stream()
+                .map(it -> words.say("statement", words.name(it.by()), Wording.sentence(it.text())))
+                .toList();
+        return words.section("remarks", lines.isEmpty() ? List.of(words.say("remarks.none")) : lines);
+    }
 
-private Part close() {
-boolean complete = session.agenda().stream().allMatch(it -> it.status() == AgendaStatus.DECIDED);
-return words.section("end", List.of(words.say(complete ? "end.complete" : "end.incomplete", words.hour(ended), words.day(ended))));
-}
+    private Part close() {
+        boolean complete = session.agenda().stream().allMatch(it -> it.status() == AgendaStatus.DECIDED);
+        return words.section(
+                "end",
+                List.of(words.say(complete ? "end.complete" : "end.incomplete", words.hour(ended), words.day(ended))));
+    }
 }

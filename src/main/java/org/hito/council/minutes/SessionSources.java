@@ -60,19 +60,27 @@ record SessionSources(
         return session.seats().isEmpty();
     }
 
-    Optional<Round> round(AgendaPoint point) { return Optional.ofNullable(point.round()).map(rounds::get); }
+    Optional<Round> round(AgendaPoint point) {
+        return Optional.ofNullable(point.round()).map(rounds::get);
+    }
 
-/** In the order of the agenda. */
-Stream<Round> votes() { return session.agenda().stream().flatMap(it -> round(it).stream()); }
+    /** In the order of the agenda. */
+    Stream<Round> votes() {
+        return session.agenda().stream().flatMap(it -> round(it).stream());
+    }
 
-String title(AgendaPoint point, Wording words) { return Wording.line(titles.say(point.title(), words.locale())); }
+    String title(AgendaPoint point, Wording words) {
+        return Wording.line(titles.say(point.title(), words.locale()));
+    }
 
-/** The text that was put to the body, line by line. */
-List<String> question(Item item, Wording words) {
-return FrozenText.lines(titles.say(item.text(), words.locale())).stream().map(String::strip).toList();
-}
+    /** The text that was put to the body, line by line. */
+    List<String> question(Item item, Wording words) {
+        return FrozenText.lines(titles.say(item.text(), words.locale())).stream()
+                .map(String::strip)
+                .toList();
+    }
 
-/** The vote of that seat, if its member gave it by phone and somebody else wrote it down. */
+    /** The vote of that seat, if its member gave it by phone and somebody else wrote it down. */
     Optional<PhonedVote> phoned(Round round, RollSeat seat) {
         return phoned.getOrDefault(round.id(), List.of()).stream()
                 .filter(it -> it.seat().equals(seat.seat()))

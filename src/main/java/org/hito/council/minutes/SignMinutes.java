@@ -1,9 +1,7 @@
 package org.hito.council.minutes;
 
-import java.util.Optional;
-import org.hito.identity.IdentityChecks;
-import org.hito.identity.IdentityCheck;
 import java.time.Clock;
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
@@ -12,6 +10,8 @@ import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.FreshPassword;
+import org.hito.identity.IdentityCheck;
+import org.hito.identity.IdentityChecks;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
@@ -58,7 +58,8 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
             TransactionTemplate transaction,
             CurrentActor currentActor,
             Clock clock,
-            MinutesContext.Loader loader, IdentityChecks checks) {
+            MinutesContext.Loader loader,
+            IdentityChecks checks) {
         this.table = table;
         this.trail = trail;
         this.close = close;
@@ -98,30 +99,33 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
     @Override
     public None execute(MinutesContext context, SentSignature input, InputCheck check) {
         Optional<IdentityCheck> passed = checks.passedFor(page(context));
-boolean byPassword = passed.isEmpty() && password.exists();
-String typed = byPassword ? check.text("password", input.password(), MAX_PASSWORD) : "";
-String statement = check.text("statement", input.statement(), MAX_STATEMENT);
-check.validate();
-IdentityCheck identity = byPassword ? checkPassword(context, typed) : passed.orElseThrow(() -> StateMoved.slip("problem.identity-check-needed"));
-transaction.executeWithoutResult(status -> sign(loader.lock(context.target()), statement, identity));
-checks.consume();
-return None.NONE;
-}
+        boolean byPassword = passed.isEmpty() && password.exists();
+        String typed = byPassword ? check.text("password", input.password(), MAX_PASSWORD) : "";
+        String statement = check.text("statement", input.statement(), MAX_STATEMENT);
+        check.validate();
+        IdentityCheck identity = byPassword
+                ? checkPassword(context, typed)
+                : passed.orElseThrow(() -> StateMoved.slip("problem.identity-check-needed"));
+        transaction.executeWithoutResult(status -> sign(loader.lock(context.target()), statement, identity));
+        checks.consume();
+        return None.NONE;
+    }
 
-private IdentityCheck checkPassword(MinutesContext context, String typed) {
-if (!password.isOfActing(typed)) {
-transaction.executeWithoutResult(status -> trail.wrongPassword(context.minutes()));
-throw password.wrong();
-}
-return IdentityCheck.PASSWORD;
-}
+    private IdentityCheck checkPassword(MinutesContext context, String typed) {
+        if (!password.isOfActing(typed)) {
+            transaction.executeWithoutResult(status -> trail.wrongPassword(context.minutes()));
+            throw password.wrong();
+        }
+        return IdentityCheck.PASSWORD;
+    }
 
     private void sign(MinutesContext context, String statement, IdentityCheck identity) {
         permission(context).and(precondition(context)).require();
         Minutes minutes = context.minutes();
         UUID id = minutes.id();
         SignsAs as = context.standing().awaited(minutes).orElseThrow();
-        Minutes.Signature signature = new Minutes.Signature(as, currentActor.person(), statement, clock.instant(), identity);
+        Minutes.Signature signature =
+                new Minutes.Signature(as, currentActor.person(), statement, clock.instant(), identity);
         table.sign(id, signature);
         trail.signed(minutes, signature);
         if (minutes.signatures().size() + 1 == SignsAs.values().length) {

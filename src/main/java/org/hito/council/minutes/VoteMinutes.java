@@ -20,7 +20,7 @@ final class VoteMinutes {
     }
 
     MinutesText write(int number) {
-        
+
         List<Part> parts = new ArrayList<>();
         parts.add(new Part(
                 2,
@@ -34,9 +34,13 @@ final class VoteMinutes {
                 null));
         parts.addAll(new PointMinutes(sources, asked.point(1), words).write());
         parts.add(FollowUpSection.ofConditions(sources, words));
-parts.add(words.section("end", List.of(words.say("written.end", SessionMinutes.number(number)))));
-VotingLog log = new VotingLog(sources, words);
-parts.add(log.listing());
-return new MinutesText(words.say("title", SessionMinutes.number(number)), sources.body().name(), parts, log.write());
-}
+        parts.add(words.section("end", List.of(words.say("written.end", SessionMinutes.number(number)))));
+        VotingLog log = new VotingLog(sources, words);
+        parts.add(log.listing());
+        return new MinutesText(
+                words.say("title", SessionMinutes.number(number)),
+                sources.body().name(),
+                parts,
+                log.write());
+    }
 }

@@ -12,37 +12,60 @@ import org.hito.council.session.Stay;
 /** Determines whom the minutes name for each seat of a vote. */
 record Voters(SessionSources sources, Round round, Wording words) {
 
-/** Why a seat has no counted ballot. */
-enum Missing { RECUSED, VACANT, ABSENT, NOT_CAST }
+    /** Why a seat has no counted ballot. */
+    enum Missing {
+        RECUSED,
+        VACANT,
+        ABSENT,
+        NOT_CAST
+    }
 
-/** The person who voted or attended the vote; otherwise the holder. A recusal is always the holder's. */
-String name(RollSeat seat) {
-if (isVacant(seat)) { return words.name(null); }
-UUID person = seat.recused() ? seat.holder() : Optional.ofNullable(seat.voter()).or(() -> attendee(seat)).orElse(seat.holder());
-return Objects.equals(person, seat.holder()) ? words.name(person) : words.say("substitute", words.name(person), words.name(seat.holder()));
-}
+    /** The person who voted or attended the vote; otherwise the holder. A recusal is always the holder's. */
+    String name(RollSeat seat) {
+        if (isVacant(seat)) {
+            return words.name(null);
+        }
+        UUID person = seat.recused()
+                ? seat.holder()
+                : Optional.ofNullable(seat.voter()).or(() -> attendee(seat)).orElse(seat.holder());
+        return Objects.equals(person, seat.holder())
+                ? words.name(person)
+                : words.say("substitute", words.name(person), words.name(seat.holder()));
+    }
 
-Missing missing(RollSeat seat) {
-if (seat.recused()) { return Missing.RECUSED; }
-if (isVacant(seat)) { return Missing.VACANT; }
-return sources.written() || seat.attending() || attendee(seat).isPresent() ? Missing.NOT_CAST : Missing.ABSENT;
-}
+    Missing missing(RollSeat seat) {
+        if (seat.recused()) {
+            return Missing.RECUSED;
+        }
+        if (isVacant(seat)) {
+            return Missing.VACANT;
+        }
+        return sources.written() || seat.attending() || attendee(seat).isPresent() ? Missing.NOT_CAST : Missing.ABSENT;
+    }
 
-/** The substitute, if they were present during the vote. */
-Optional<UUID> attendingSubstitute(RollSeat seat) { return attendee(seat).filter(it -> !it.equals(seat.holder())); }
+    /** The substitute, if they were present during the vote. */
+    Optional<UUID> attendingSubstitute(RollSeat seat) {
+        return attendee(seat).filter(it -> !it.equals(seat.holder()));
+    }
 
-private static boolean isVacant(RollSeat seat) { return seat.holder() == null || seat.vacated(); }
+    private static boolean isVacant(RollSeat seat) {
+        return seat.holder() == null || seat.vacated();
+    }
 
-
-
-/** The last person entitled to the seat's vote who was present while it was open. */
-private Optional<UUID> attendee(RollSeat seat) {
-Instant opened = round.openedAt();
-Instant closed = Objects.requireNonNullElse(round.end().at(), opened);
-List<Stay> stays = sources.session().seats().stream().filter(it -> it.seat().equals(seat.seat())).flatMap(it -> it.sat().stream())
-.filter(it -> seat.isOf(it.person()) && it.overlaps(opened, closed)).toList();
-// A stay that only touches the opening or the close counts if the roll confirms it.
-return stays.stream().filter(it -> it.from().isBefore(closed) && !opened.equals(it.until())).reduce((first, last) -> last)
-.or(() -> stays.stream().filter(it -> seat.attending()).reduce((first, last) -> last)).map(Stay::person);
-}
+    /** The last person entitled to the seat's vote who was present while it was open. */
+    private Optional<UUID> attendee(RollSeat seat) {
+        Instant opened = round.openedAt();
+        Instant closed = Objects.requireNonNullElse(round.end().at(), opened);
+        List<Stay> stays = sources.session().seats().stream()
+                .filter(it -> it.seat().equals(seat.seat()))
+                .flatMap(it -> it.sat().stream())
+                .filter(it -> seat.isOf(it.person()) && it.overlaps(opened, closed))
+                .toList();
+        // A stay that only touches the opening or the close counts if the roll confirms it.
+        return stays.stream()
+                .filter(it -> it.from().isBefore(closed) && !opened.equals(it.until()))
+                .reduce((first, last) -> last)
+                .or(() -> stays.stream().filter(it -> seat.attending()).reduce((first, last) -> last))
+                .map(Stay::person);
+    }
 }

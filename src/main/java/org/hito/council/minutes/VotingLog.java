@@ -15,50 +15,90 @@ import org.hito.council.session.AgendaStatus;
 /** Writes the annex of the minutes: each vote seat by seat and step by step, and the rules that applied. */
 record VotingLog(SessionSources sources, Wording words) {
 
-/** The list of annexes in the minutes. */
-Part listing() { return words.section("annexes", List.of(words.say(sources.rounds().isEmpty() ? "annexes.none" : "annexes.log"))); }
+    /** The list of annexes in the minutes. */
+    Part listing() {
+        return words.section(
+                "annexes", List.of(words.say(sources.rounds().isEmpty() ? "annexes.none" : "annexes.log")));
+    }
 
-List<Part> write() {
-List<Part> parts = new ArrayList<>();
-for (AgendaPoint point : sources.session().agenda()) { sources.round(point).ifPresent(it -> parts.addAll(vote(point, it))); }
-sources.votes().map(this::rule).distinct().forEach(parts::add);
-return parts;
-}
+    List<Part> write() {
+        List<Part> parts = new ArrayList<>();
+        for (AgendaPoint point : sources.session().agenda()) {
+            sources.round(point).ifPresent(it -> parts.addAll(vote(point, it)));
+        }
+        sources.votes().map(this::rule).distinct().forEach(parts::add);
+        return parts;
+    }
 
-private List<Part> vote(AgendaPoint point, Round round) {
-List<Part> parts = new ArrayList<>();
-parts.add(new Part(2, words.say("annex.point", SessionMinutes.number(point.number()), sources.title(point, words)), facts(round), List.of(), null));
-List<String> question = sources.question(round.item(), words);
-if (question.size() > PointMinutes.SUMMARY_LINES) { parts.add(words.part("asked", question)); }
-PointVotes votes = new PointVotes(sources, point, words);
-boolean voted = point.status() == AgendaStatus.DECIDED || round.tally().cast() > 0;
-if (voted) { parts.add(votes.counted(round)); }
-votes.hands(round).ifPresent(parts::add);
-if (voted) { steps(round).ifPresent(parts::add); }
-return parts;
-}
+    private List<Part> vote(AgendaPoint point, Round round) {
+        List<Part> parts = new ArrayList<>();
+        parts.add(new Part(
+                2,
+                words.say("annex.point", SessionMinutes.number(point.number()), sources.title(point, words)),
+                facts(round),
+                List.of(),
+                null));
+        List<String> question = sources.question(round.item(), words);
+        if (question.size() > PointMinutes.SUMMARY_LINES) {
+            parts.add(words.part("asked", question));
+        }
+        PointVotes votes = new PointVotes(sources, point, words);
+        boolean voted = point.status() == AgendaStatus.DECIDED || round.tally().cast() > 0;
+        if (voted) {
+            parts.add(votes.counted(round));
+        }
+        votes.hands(round).ifPresent(parts::add);
+        if (voted) {
+            steps(round).ifPresent(parts::add);
+        }
+        return parts;
+    }
 
-private List<Fact> facts(Round round) {
-List<Fact> facts = new ArrayList<>();
-facts.add(words.fact("round", words.say("round.rule", SessionMinutes.number(round.number()), SessionMinutes.number(round.ruleVersion()))));
-facts.add(words.fact("call", words.say(round.isSecondCall() ? "call.second" : "call.first")));
-facts.add(words.fact("opened", time(round.openedAt())));
-if (round.end().at() != null) { facts.add(words.fact("closed", time(round.end().at()))); }
-EndedBy by = round.end().by();
-if (by != null && round.end().outcome() != null) { facts.add(words.fact("ended-by", round.secret() && by == EndedBy.SETTLED ? words.say("secret.all-voted") : words.constant(by))); }
-return facts;
-}
+    private List<Fact> facts(Round round) {
+        List<Fact> facts = new ArrayList<>();
+        facts.add(words.fact(
+                "round",
+                words.say(
+                        "round.rule",
+                        SessionMinutes.number(round.number()),
+                        SessionMinutes.number(round.ruleVersion()))));
+        facts.add(words.fact("call", words.say(round.isSecondCall() ? "call.second" : "call.first")));
+        facts.add(words.fact("opened", time(round.openedAt())));
+        if (round.end().at() != null) {
+            facts.add(words.fact("closed", time(round.end().at())));
+        }
+        EndedBy by = round.end().by();
+        if (by != null && round.end().outcome() != null) {
+            facts.add(words.fact(
+                    "ended-by",
+                    round.secret() && by == EndedBy.SETTLED ? words.say("secret.all-voted") : words.constant(by)));
+        }
+        return facts;
+    }
 
-private Optional<Part> steps(Round round) {
-List<List<String>> rows = sources.steps().getOrDefault(round.id(), List.of()).stream()
-.map(it -> List.of(words.say("step." + it.what(), time(it.at()), Objects.toString(it.institution(), "")), String.join(" ", words.reasons(it.possible())))).toList();
-return rows.isEmpty() ? Optional.empty() : Optional.of(new Part(3, words.say("steps"), List.of(), List.of(), words.table(rows, "moment", "possible")));
-}
+    private Optional<Part> steps(Round round) {
+        List<List<String>> rows = sources.steps().getOrDefault(round.id(), List.of()).stream()
+                .map(it -> List.of(
+                        words.say("step." + it.what(), time(it.at()), Objects.toString(it.institution(), "")),
+                        String.join(" ", words.reasons(it.possible()))))
+                .toList();
+        return rows.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Part(3, words.say("steps"), List.of(), List.of(), words.table(rows, "moment", "possible")));
+    }
 
-private Part rule(Round round) {
-return new Part(2, words.say("rule", SessionMinutes.number(round.ruleVersion())), List.of(), words.reasons(round.rule().inWords()), null);
-}
+    private Part rule(Round round) {
+        return new Part(
+                2,
+                words.say("rule", SessionMinutes.number(round.ruleVersion())),
+                List.of(),
+                words.reasons(round.rule().inWords()),
+                null);
+    }
 
-/** A written vote lasts several days. */
-private String time(Instant at) { return sources.written() ? words.moment(at) : words.hour(at); }
+    /** A written vote lasts several days. */
+    private String time(Instant at) {
+        return sources.written() ? words.moment(at) : words.hour(at);
+    }
 }

@@ -1,6 +1,5 @@
 package org.hito.council.minutes;
 
-import org.hito.council.body.Bodies;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +12,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.council.body.Bodies;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.identity.People;
@@ -232,7 +232,8 @@ public class WordPoint implements FormCommand<MinutesContext, DraftId>, SubjectL
         boolean tasksChanged = agree.execute(
                 minutes, point.number(), rows.stream().map(this::agreed).toList());
         DraftPoint.Wording last = point.wording();
-        boolean same = title.equals(desk.title(point)) && discussed.equals(last == null ? "" : last.discussed())
+        boolean same = title.equals(desk.title(point))
+                && discussed.equals(last == null ? "" : last.discussed())
                 && recommendations.equals(last == null ? "" : last.recommendations());
         // Saving an unchanged text still counts as an answer to open comments.
         if (!tasksChanged && same && !hasOpenComments(point)) {

@@ -5,7 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What the form {@code word-point} asks. */
-public record WordPointForm(String title, @Nullable String discussed, @Nullable String recommendations, @Nullable List<Row> tasks) {
+public record WordPointForm(
+        String title, @Nullable String discussed, @Nullable String recommendations, @Nullable List<Row> tasks) {
 
     /**
      * Something that was agreed to be done.

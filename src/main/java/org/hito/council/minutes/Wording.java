@@ -23,7 +23,7 @@ import org.springframework.context.MessageSource;
 record Wording(MessageSource texts, Locale locale, CommunityCalendar calendar, Map<UUID, String> names) {
 
     private static final DateTimeFormatter HOUR = DateTimeFormatter.ofPattern("HH:mm");
-private static final Pattern I_SOUND = Pattern.compile("(?iu)h?[ií](?![aeo])");
+    private static final Pattern I_SOUND = Pattern.compile("(?iu)h?[ií](?![aeo])");
 
     String say(String key, Object... args) {
         return texts.getMessage("council.minutes." + key, args, locale);
@@ -66,37 +66,53 @@ private static final Pattern I_SOUND = Pattern.compile("(?iu)h?[ií](?![aeo])");
     }
 
     /** Typed text on one line, ending in a punctuation mark. */
-static String sentence(String written) {
-String line = line(written);
-return line.isEmpty() || ".!?…:".indexOf(line.charAt(line.length() - 1)) >= 0 ? line : line + ".";
-}
+    static String sentence(String written) {
+        String line = line(written);
+        return line.isEmpty() || ".!?…:".indexOf(line.charAt(line.length() - 1)) >= 0 ? line : line + ".";
+    }
 
-/** Somebody's own words in quotation marks, as the end of a sentence. */
-String quote(String written) { return say("quote", line(written).replaceFirst("(?<!\\.)\\.$", "")); }
+    /** Somebody's own words in quotation marks, as the end of a sentence. */
+    String quote(String written) {
+        return say("quote", line(written).replaceFirst("(?<!\\.)\\.$", ""));
+    }
 
-/** Spells out numbers up to twenty, as is usual in both languages. */
-String spelled(int number) {
-List<String> words = List.of(say("numbers").split(",", -1));
-return number < words.size() ? words.get(number) : Integer.toString(number);
-}
+    /** Spells out numbers up to twenty, as is usual in both languages. */
+    String spelled(int number) {
+        List<String> words = List.of(say("numbers").split(",", -1));
+        return number < words.size() ? words.get(number) : Integer.toString(number);
+    }
 
-/** Passes each number to the message twice: as a number to choose the plural, and then in words. */
-String count(String key, int... numbers) {
-return say(key, IntStream.of(numbers).boxed().flatMap(it -> Stream.<Object>of(it, spelled(it))).toArray());
-}
+    /** Passes each number to the message twice: as a number to choose the plural, and then in words. */
+    String count(String key, int... numbers) {
+        return say(
+                key,
+                IntStream.of(numbers)
+                        .boxed()
+                        .flatMap(it -> Stream.<Object>of(it, spelled(it)))
+                        .toArray());
+    }
 
-/** "Ana, Luis y Eva", but "Ana e Inés". */
-String list(List<String> items) {
-if (items.size() < 2) { return String.join("", items); }
-String last = items.get(items.size() - 1);
-return say(I_SOUND.matcher(last).lookingAt() ? "and.before-i" : "and", String.join(", ", items.subList(0, items.size() - 1)), last);
-}
+    /** "Ana, Luis y Eva", but "Ana e Inés". */
+    String list(List<String> items) {
+        if (items.size() < 2) {
+            return String.join("", items);
+        }
+        String last = items.get(items.size() - 1);
+        return say(
+                I_SOUND.matcher(last).lookingAt() ? "and.before-i" : "and",
+                String.join(", ", items.subList(0, items.size() - 1)),
+                last);
+    }
 
-Fact fact(String label, String value) { return new Fact(say("fact." + label), value); }
+    Fact fact(String label, String value) {
+        return new Fact(say("fact." + label), value);
+    }
 
-Part section(String heading, List<String> sentences) { return new Part(2, say(heading), List.of(), sentences, null); }
+    Part section(String heading, List<String> sentences) {
+        return new Part(2, say(heading), List.of(), sentences, null);
+    }
 
-/** A part of a point, in sentences. */
+    /** A part of a point, in sentences. */
     Part part(String heading, List<String> sentences) {
         return new Part(3, say(heading), List.of(), sentences, null);
     }

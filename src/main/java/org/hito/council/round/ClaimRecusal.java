@@ -37,7 +37,8 @@ public class ClaimRecusal {
                         seat.claims().stream().anyMatch(RecusalClaim::open),
                         () -> StateMoved.slip("problem.claim-pending"))
                 .unless(
-                        Rulers.on(new RoundContext(round, reader), seat, reader.person()).isEmpty(),
+                        Rulers.on(new RoundContext(round, reader), seat, reader.person())
+                                .isEmpty(),
                         () -> new StateMoved("problem.nobody-can-rule"));
     }
 

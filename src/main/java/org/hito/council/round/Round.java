@@ -295,22 +295,26 @@ public final class Round {
     }
 
     /** Whether the person chairs the body today and is impartial. */
-boolean isChairedBy(UUID person) {
-return roll.stream().anyMatch(seat -> seat.chairsToday() && seat.isHeldTodayBy(person)) && isImpartial(person);
-}
+    boolean isChairedBy(UUID person) {
+        return roll.stream().anyMatch(seat -> seat.chairsToday() && seat.isHeldTodayBy(person)) && isImpartial(person);
+    }
 
-/**
+    /**
      * Whether the person may preside over this vote, even without a ballot of their own. A successor who was kept off the roll is an author
      * of the item or has a conflict of interest.
      */
-boolean isImpartial(UUID person) {
-return seatFor(person).map(seat -> !seat.recused())
-.orElseGet(() -> !person.equals(item().submitter()) && roll.stream().noneMatch(seat -> seat.vacated() && seat.isHeldTodayBy(person)));
-}
+    boolean isImpartial(UUID person) {
+        return seatFor(person)
+                .map(seat -> !seat.recused())
+                .orElseGet(() -> !person.equals(item().submitter())
+                        && roll.stream().noneMatch(seat -> seat.vacated() && seat.isHeldTodayBy(person)));
+    }
 
-    public boolean quorumIsOutOfReach() { return VotesLeft.missing(this) != null; }
+    public boolean quorumIsOutOfReach() {
+        return VotesLeft.missing(this) != null;
+    }
 
-boolean waitsForAllPresent() {
+    boolean waitsForAllPresent() {
         return call().inSession() && rule().waitForAllPresent();
     }
 

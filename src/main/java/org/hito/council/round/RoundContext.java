@@ -17,8 +17,7 @@ public record RoundContext(Round round, RoundStanding reader) {
 
     /** The user chairs the body or, at a session, presides over it. */
     Permission asChair() {
-        return Permission.granted()
-                .unless(!reader.presides(round), () -> new NotAllowed("problem.not-the-chair"));
+        return Permission.granted().unless(!reader.presides(round), () -> new NotAllowed("problem.not-the-chair"));
     }
 
     /** The user chairs the body today, which is what counts once the round is over. */

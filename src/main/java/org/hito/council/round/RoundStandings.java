@@ -31,7 +31,8 @@ public class RoundStandings implements SubjectLoader<RoundContext> {
             Successions successions,
             Initiatives initiatives,
             CurrentActor currentActor,
-            Clock clock, AtSession session) {
+            Clock clock,
+            AtSession session) {
         this.access = access;
         this.successions = successions;
         this.initiatives = initiatives;

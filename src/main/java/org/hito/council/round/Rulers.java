@@ -29,7 +29,8 @@ final class Rulers {
         }
         return impartial
                 .filter(RollSeat::attending)
-                .flatMap(seat -> Stream.ofNullable(room.sitting().get(seat.seat())).filter(seat::admits))
+                .flatMap(seat ->
+                        Stream.ofNullable(room.sitting().get(seat.seat())).filter(seat::admits))
                 .min(Comparator.comparing(person -> !person.equals(room.chair())));
     }
 }

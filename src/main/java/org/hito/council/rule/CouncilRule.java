@@ -232,11 +232,15 @@ public record CouncilRule(
     }
 
     /** The number of which the majority is a share. */
-public int majorityBase(Tally tally) {
-return switch (thresholdOf) { case SEATS -> tally.seats(); case PRESENT -> tally.present(); case CAST -> tally.valid(); };
-}
+    public int majorityBase(Tally tally) {
+        return switch (thresholdOf) {
+            case SEATS -> tally.seats();
+            case PRESENT -> tally.present();
+            case CAST -> tally.valid();
+        };
+    }
 
-/** What a call needs among so many filled, not recused seats. */
+    /** What a call needs among so many filled, not recused seats. */
     public int quorumOf(int seats, Call call) {
         return writtenByAll && !call.inSession()
                 ? Math.max(1, seats)

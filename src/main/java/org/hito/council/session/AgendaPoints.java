@@ -1,11 +1,11 @@
 package org.hito.council.session;
 
-import org.hito.council.body.Bodies;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.council.body.Bodies;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;

@@ -7,24 +7,36 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 
 /** The chair or the secretary records that those present approved the agenda. */
-@CommandRoute(name = "approve-agenda", summary = "Record that those present approved the agenda", page = "/sessions/{id}/agenda/approve", may = "approve-agenda", notice = "council.formalities.agenda.recorded")
+@CommandRoute(
+        name = "approve-agenda",
+        summary = "Record that those present approved the agenda",
+        page = "/sessions/{id}/agenda/approve",
+        may = "approve-agenda",
+        notice = "council.formalities.agenda.recorded")
 public class ApproveAgenda implements ButtonCommand<SessionContext, None> {
 
-private final SessionFormalities formalities;
+    private final SessionFormalities formalities;
 
-ApproveAgenda(SessionFormalities formalities) { this.formalities = formalities; }
+    ApproveAgenda(SessionFormalities formalities) {
+        this.formalities = formalities;
+    }
 
-@Override
-public Permission permission(SessionContext context) { return context.organiser(); }
+    @Override
+    public Permission permission(SessionContext context) {
+        return context.organiser();
+    }
 
-@Override
-public Permission precondition(SessionContext context) {
-return context.statusIn(SessionStatus.OPEN).unless(context.session().formalities().agendaApproved(), () -> StateMoved.slip("problem.agenda-approved"));
-}
+    @Override
+    public Permission precondition(SessionContext context) {
+        return context.statusIn(SessionStatus.OPEN)
+                .unless(
+                        context.session().formalities().agendaApproved(),
+                        () -> StateMoved.slip("problem.agenda-approved"));
+    }
 
-@Override
-public None execute(SessionContext context) {
-formalities.approveAgenda(context.session());
-return None.NONE;
-}
+    @Override
+    public None execute(SessionContext context) {
+        formalities.approveAgenda(context.session());
+        return None.NONE;
+    }
 }

@@ -36,7 +36,12 @@ public class AttendanceCorrections {
      * @param left null for its end
      */
     public record Correction(
-            UUID seat, @Nullable Integer stay, AttendanceMode mode, @Nullable LocalTime arrived, @Nullable LocalTime left, String grounds) {}
+            UUID seat,
+            @Nullable Integer stay,
+            AttendanceMode mode,
+            @Nullable LocalTime arrived,
+            @Nullable LocalTime left,
+            String grounds) {}
 
     private final SessionTable table;
     private final SessionWriter writer;
@@ -48,7 +53,16 @@ public class AttendanceCorrections {
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    AttendanceCorrections(SessionTable table, SessionWriter writer, SessionTrail trail, RoundList rounds, OwnWords words, CommunityCalendar calendar, Moments moments, CurrentActor currentActor, Clock clock) {
+    AttendanceCorrections(
+            SessionTable table,
+            SessionWriter writer,
+            SessionTrail trail,
+            RoundList rounds,
+            OwnWords words,
+            CommunityCalendar calendar,
+            Moments moments,
+            CurrentActor currentActor,
+            Clock clock) {
         this.table = table;
         this.writer = writer;
         this.trail = trail;
@@ -72,7 +86,9 @@ public class AttendanceCorrections {
         if (after.sat().equals(before.sat())) {
             throw StateMoved.slip("problem.attendance-unchanged");
         }
-        List<SessionSeat> seats = session.seats().stream().map(it -> it.equals(before) ? after : it).toList();
+        List<SessionSeat> seats = session.seats().stream()
+                .map(it -> it.equals(before) ? after : it)
+                .toList();
         requireSameVotes(session, after, seats);
         if (!AttendanceEvidence.keepsOfficers(session, before, after)) {
             throw new StateMoved("problem.attendance-contradicts-office");
@@ -98,7 +114,9 @@ public class AttendanceCorrections {
             if (!AttendanceEvidence.keepsResult(round, seats)) {
                 throw new StateMoved("problem.attendance-contradicts-quorum", place);
             }
-if (!AttendanceEvidence.keepsFullTurnout(round)) { throw new StateMoved("problem.attendance-contradicts-turnout", place); }
+            if (!AttendanceEvidence.keepsFullTurnout(round)) {
+                throw new StateMoved("problem.attendance-contradicts-turnout", place);
+            }
         }
     }
 
@@ -125,7 +143,9 @@ if (!AttendanceEvidence.keepsFullTurnout(round)) { throw new StateMoved("problem
     private Stay stay(Session session, SessionSeat seat, @Nullable Stay replaced, Correction correction) {
         Instant started = Objects.requireNonNull(session.started());
         Instant ended = Objects.requireNonNull(session.ended());
-        Instant from = correction.arrived() == null ? started : moment(correction.arrived(), started, seat.sat().stream().map(Stay::from));
+        Instant from = correction.arrived() == null
+                ? started
+                : moment(correction.arrived(), started, seat.sat().stream().map(Stay::from));
         Instant until = correction.left() == null
                 ? null
                 : moment(correction.left(), started, seat.sat().stream().flatMap(it -> Stream.ofNullable(it.until())));
@@ -148,7 +168,10 @@ if (!AttendanceEvidence.keepsFullTurnout(round)) { throw new StateMoved("problem
     private Instant moment(LocalTime time, Instant started, Stream<Instant> recorded) {
         LocalDate day = calendar.dayOf(started);
         return Stream.concat(recorded, Stream.of(started))
-                .filter(it -> calendar.at(it).toLocalTime().truncatedTo(ChronoUnit.MINUTES).equals(time))
+                .filter(it -> calendar.at(it)
+                        .toLocalTime()
+                        .truncatedTo(ChronoUnit.MINUTES)
+                        .equals(time))
                 .findFirst()
                 .orElseGet(() -> calendar.at(calendar.at(day, time).isBefore(started) ? day.plusDays(1) : day, time));
     }

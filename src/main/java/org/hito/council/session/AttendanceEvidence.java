@@ -1,11 +1,11 @@
 package org.hito.council.session;
 
-import org.hito.council.round.EndedBy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.hito.council.round.Ballot;
+import org.hito.council.round.EndedBy;
 import org.hito.council.round.InRoom;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Outcome;
@@ -38,7 +38,8 @@ public final class AttendanceEvidence {
 
     private static boolean couldCast(Stay stay, @Nullable Ballot ballot, Round round) {
         return ballot == null
-                ? stay.overlaps(round.openedAt(), Objects.requireNonNullElse(round.end().at(), round.openedAt()))
+                ? stay.overlaps(
+                        round.openedAt(), Objects.requireNonNullElse(round.end().at(), round.openedAt()))
                 : stay.covers(Objects.requireNonNullElse(ballot.changedAt(), ballot.castAt()));
     }
 
@@ -48,16 +49,19 @@ public final class AttendanceEvidence {
         Outcome outcome = round.tally().outcome();
         List<String> chosen = round.chosen();
         recount(round, seats);
-        return quorum == hasQuorum(round) && outcome == round.tally().outcome() && Objects.equals(chosen, round.chosen());
+        return quorum == hasQuorum(round)
+                && outcome == round.tally().outcome()
+                && Objects.equals(chosen, round.chosen());
     }
 
     /** A vote that closed because everyone present had voted or agreed can have no non-voter in the room. Call it after the recount. */
-static boolean keepsFullTurnout(Round round) {
-EndedBy by = round.end().by();
-return by != EndedBy.ALL_PRESENT_VOTED && by != EndedBy.CONSENT || round.roll().stream().noneMatch(it -> it.votesInRoom() && !it.voted());
-}
+    static boolean keepsFullTurnout(Round round) {
+        EndedBy by = round.end().by();
+        return by != EndedBy.ALL_PRESENT_VOTED && by != EndedBy.CONSENT
+                || round.roll().stream().noneMatch(it -> it.votesInRoom() && !it.voted());
+    }
 
-private static boolean hasQuorum(Round round) {
+    private static boolean hasQuorum(Round round) {
         return InRoom.of(round) >= round.tally().quorumNeeded();
     }
 

@@ -88,7 +88,8 @@ public class ConveneSession {
             List<UUID> items,
             List<Other> others,
             @Nullable String urgency,
-            boolean anyOther, SessionType type) {
+            boolean anyOther,
+            SessionType type) {
 
         /** An ordinary session with the notice that the rule requires. */
         public Plan(
@@ -101,7 +102,19 @@ public class ConveneSession {
                 String notice,
                 List<UUID> items,
                 List<Other> others) {
-            this(body, secretary, planned, minutes, mode, place, notice, items, others, null, false, SessionType.ORDINARY);
+            this(
+                    body,
+                    secretary,
+                    planned,
+                    minutes,
+                    mode,
+                    place,
+                    notice,
+                    items,
+                    others,
+                    null,
+                    false,
+                    SessionType.ORDINARY);
         }
 
         /**
@@ -221,6 +234,9 @@ public class ConveneSession {
                 null,
                 List.of(),
                 points.from(1, agenda),
-                List.of(), 0, Officers.NONE, new Formalities(plan.type(), false));
+                List.of(),
+                0,
+                Officers.NONE,
+                new Formalities(plan.type(), false));
     }
 }

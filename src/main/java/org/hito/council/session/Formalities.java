@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record Formalities(@Nullable SessionType type, boolean agendaApproved) {
 
-static final Formalities NONE = new Formalities(null, false);
+    static final Formalities NONE = new Formalities(null, false);
 
-@Nullable String typeName() { return type == null ? null : type.name(); }
+    @Nullable
+    String typeName() {
+        return type == null ? null : type.name();
+    }
 }

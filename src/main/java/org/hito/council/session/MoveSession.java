@@ -91,7 +91,8 @@ public class MoveSession implements InputCommand<SessionContext, SentMove, None>
     public None execute(SessionContext context, SentMove input, InputCheck check) {
         Session before = context.session();
         String place = input.place() == null ? before.place() : check.text("place", input.place(), MAX_PLACE);
-        LocalDate day = input.place() == null ? check.day("date", input.date()) : check.optionalDay("date", input.date());
+        LocalDate day =
+                input.place() == null ? check.day("date", input.date()) : check.optionalDay("date", input.date());
         LocalTime time = check.optionalTime("time", input.time(), "09:00");
         String urgency = check.optionalGrounds(input.grounds());
         check.validate();
@@ -117,8 +118,12 @@ public class MoveSession implements InputCommand<SessionContext, SentMove, None>
         if (rescheduled) {
             trail.moved(before, after, urgency);
         }
-        SessionTold.put(notices, after, body.name(), rescheduled ? "council.session-moved" : "council.session-relocated");
-        events.publishEvent(rescheduled ? new SessionMoved(id, before.body(), before.planned()) : new SessionRelocated(id, before.status()));
+        SessionTold.put(
+                notices, after, body.name(), rescheduled ? "council.session-moved" : "council.session-relocated");
+        events.publishEvent(
+                rescheduled
+                        ? new SessionMoved(id, before.body(), before.planned())
+                        : new SessionRelocated(id, before.status()));
         return None.NONE;
     }
 

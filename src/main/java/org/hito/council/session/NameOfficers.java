@@ -76,7 +76,9 @@ public class NameOfficers implements InputCommand<SessionContext, SentOfficers, 
             return None.NONE;
         }
         boolean regularPresides = regular != null && session.officers().include(regular) && regular.equals(before);
-        if (regularPresides && !Objects.equals(chair, before) && !context.standing().chairs()) {
+        if (regularPresides
+                && !Objects.equals(chair, before)
+                && !context.standing().chairs()) {
             throw new StateMoved("problem.chair-is-present");
         }
         officers.assign(session, seats, named, clock.instant());
@@ -97,11 +99,13 @@ public class NameOfficers implements InputCommand<SessionContext, SentOfficers, 
         for (Office office : Office.values()) {
             String username = office == Office.CHAIR ? input.chair() : input.secretary();
             if (username != null && !username.isBlank()) {
-                named.put(office, candidates.getOrDefault(office, List.of()).stream()
-                        .filter(it -> it.username().equalsIgnoreCase(username.strip()))
-                        .findFirst()
-                        .orElseThrow(() -> new StateMoved("problem.officer-not-eligible." + office))
-                        .id());
+                named.put(
+                        office,
+                        candidates.getOrDefault(office, List.of()).stream()
+                                .filter(it -> it.username().equalsIgnoreCase(username.strip()))
+                                .findFirst()
+                                .orElseThrow(() -> new StateMoved("problem.officer-not-eligible." + office))
+                                .id());
             }
         }
         if (named.isEmpty()) {

@@ -46,7 +46,8 @@ public class ObjectToHand implements InputCommand<PointContext, SentWords, None>
     public Permission precondition(PointContext context) {
         boolean recorded = seat(context)
                 .filter(seat -> context.point().hands().stream()
-                        .anyMatch(it -> it.seat().equals(seat.seat()) && seat.had(context.standing().person(), it.at())))
+                        .anyMatch(it -> it.seat().equals(seat.seat())
+                                && seat.had(context.standing().person(), it.at())))
                 .isPresent();
         return context.open().unless(!recorded, () -> new StateMoved("problem.no-hand"));
     }

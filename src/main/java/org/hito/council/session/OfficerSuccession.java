@@ -33,14 +33,17 @@ record OfficerSuccession(Session session, List<SessionSeat> seats, Set<UUID> eli
     }
 
     /** Before the first point, a named officer replaces the default one, who then does not appear in the minutes. */
-    private Officers handOver(Officers before, Office office, @Nullable UUID person, Map<Office, UUID> named, Instant now) {
+    private Officers handOver(
+            Officers before, Office office, @Nullable UUID person, Map<Office, UUID> named, Instant now) {
         boolean acting = office == Office.CHAIR
                 ? regularChair(seats).noneMatch(it -> it.equals(person))
                 : !session.secretary().equals(person);
         boolean beforeFirstPoint = session.agenda().stream()
-                .allMatch(it -> it.round() == null && (it.status() == AgendaStatus.WAITING || it.status() == AgendaStatus.LEFT_OUT));
+                .allMatch(it -> it.round() == null
+                        && (it.status() == AgendaStatus.WAITING || it.status() == AgendaStatus.LEFT_OUT));
         boolean replaces = named.containsKey(office) && beforeFirstPoint;
-        return (replaces && person != null ? before.replacing(office, person, acting) : before).with(office, person, acting, now);
+        return (replaces && person != null ? before.replacing(office, person, acting) : before)
+                .with(office, person, acting, now);
     }
 
     /** The body's chair takes over on arrival. Otherwise the office only changes hands if somebody is named or leaves. */

@@ -59,7 +59,12 @@ public class OwnWords implements ComposedTitles {
     }
 
     String attendanceCorrected(String institution, AttendanceMode mode, String grounds) {
-        return say("council.attendance.corrected.note", OF_RECORD, institution, grounds, say("AttendanceMode." + mode, OF_RECORD));
+        return say(
+                "council.attendance.corrected.note",
+                OF_RECORD,
+                institution,
+                grounds,
+                say("AttendanceMode." + mode, OF_RECORD));
     }
 
     public String movedNotice(String notice, String planned) {

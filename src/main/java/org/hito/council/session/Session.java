@@ -42,7 +42,8 @@ public record Session(
         List<AgendaPoint> agenda,
         List<SessionRemark> remarks,
         int revision,
-        Officers officers, Formalities formalities) {
+        Officers officers,
+        Formalities formalities) {
 
     /** Earlier than this before its scheduled time, a session begins only with everybody present. */
     private static final Duration EARLY_START = Duration.ofMinutes(30);
@@ -62,27 +63,49 @@ public record Session(
 
     /** A session without recorded officers or formalities. */
     public Session(
-        UUID id,
-        UUID body,
-        UUID secretary,
-        SessionMode mode,
-        String place,
-        String notice,
-        boolean secondCall,
-        UUID convenedBy,
-        Instant convenedAt,
-        Instant planned,
-        int minutes,
-        SessionStatus status,
-        @Nullable Instant started,
-        @Nullable Instant ended,
-        @Nullable UUID endedBy,
-        @Nullable String grounds,
-        List<SessionSeat> seats,
-        List<AgendaPoint> agenda,
-        List<SessionRemark> remarks,
-        int revision) {
-        this(id, body, secretary, mode, place, notice, secondCall, convenedBy, convenedAt, planned, minutes, status, started, ended, endedBy, grounds, seats, agenda, remarks, revision, Officers.NONE, Formalities.NONE);
+            UUID id,
+            UUID body,
+            UUID secretary,
+            SessionMode mode,
+            String place,
+            String notice,
+            boolean secondCall,
+            UUID convenedBy,
+            Instant convenedAt,
+            Instant planned,
+            int minutes,
+            SessionStatus status,
+            @Nullable Instant started,
+            @Nullable Instant ended,
+            @Nullable UUID endedBy,
+            @Nullable String grounds,
+            List<SessionSeat> seats,
+            List<AgendaPoint> agenda,
+            List<SessionRemark> remarks,
+            int revision) {
+        this(
+                id,
+                body,
+                secretary,
+                mode,
+                place,
+                notice,
+                secondCall,
+                convenedBy,
+                convenedAt,
+                planned,
+                minutes,
+                status,
+                started,
+                ended,
+                endedBy,
+                grounds,
+                seats,
+                agenda,
+                remarks,
+                revision,
+                Officers.NONE,
+                Formalities.NONE);
     }
 
     /** As its record tells it: points are numbered in the order of the agenda. */
@@ -107,7 +130,9 @@ public record Session(
                 seats,
                 agenda.stream().map(AgendaPoint::told).toList(),
                 remarks,
-                revision, officers, formalities);
+                revision,
+                officers,
+                formalities);
     }
 
     public Instant until() {
@@ -177,9 +202,11 @@ public record Session(
     /** The audience of the tasks of an open session. While nobody presides, it includes the body's chair. */
     public List<String> taskAudience() {
         return Stream.of(
-                officers.current(Office.CHAIR)
-                        .map(it -> Notices.key("owner", it))
-                        .orElse(Notices.key("chair", body)),
-                Notices.key("owner", currentSecretary())).distinct().toList();
+                        officers.current(Office.CHAIR)
+                                .map(it -> Notices.key("owner", it))
+                                .orElse(Notices.key("chair", body)),
+                        Notices.key("owner", currentSecretary()))
+                .distinct()
+                .toList();
     }
 }

@@ -1,7 +1,6 @@
 package org.hito.council.session;
 
 import java.util.Comparator;
-import org.hito.initiative.Team;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,6 +18,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
+import org.hito.initiative.Team;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
@@ -144,8 +144,7 @@ public class SessionAccess {
     /** Who can keep a session of the body: secretaries of what it decides, or any secretary where there are none. */
     public List<PersonView> secretaries(UUID body) {
         List<PersonView> all = people.having(Role.SECRETARY);
-        List<PersonView> own =
-                all.stream().filter(it -> serves(it, body)).toList();
+        List<PersonView> own = all.stream().filter(it -> serves(it, body)).toList();
         return own.isEmpty() ? all : own;
     }
 
@@ -180,7 +179,8 @@ public class SessionAccess {
 
     /** Whether a person without a seat can be the secretary. */
     boolean takesMinutes(PersonView person, Session session) {
-        return person.has(Role.SECRETARY) || advisedTeam(bodies.get(session.body())).contains(person.id());
+        return person.has(Role.SECRETARY)
+                || advisedTeam(bodies.get(session.body())).contains(person.id());
     }
 
     /** Empty unless the body is an advisory council. */
@@ -188,7 +188,10 @@ public class SessionAccess {
         UUID initiative = body.initiative();
         return !body.advisory() || initiative == null
                 ? List.of()
-                : team.of(initiative).stream().map(Team.Member::person).distinct().toList();
+                : team.of(initiative).stream()
+                        .map(Team.Member::person)
+                        .distinct()
+                        .toList();
     }
 
     private boolean serves(PersonView person, UUID body) {

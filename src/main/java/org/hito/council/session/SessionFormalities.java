@@ -10,33 +10,39 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class SessionFormalities {
 
-public static final String AGENDA_APPROVED = "council.agenda-approved";
-public static final String CORRECTED = "council.session-formalities-corrected";
+    public static final String AGENDA_APPROVED = "council.agenda-approved";
+    public static final String CORRECTED = "council.session-formalities-corrected";
 
-private final SessionTable table;
-private final SessionWriter writer;
-private final SessionTrail trail;
+    private final SessionTable table;
+    private final SessionWriter writer;
+    private final SessionTrail trail;
 
-SessionFormalities(SessionTable table, SessionWriter writer, SessionTrail trail) {
-this.table = table; this.writer = writer; this.trail = trail; }
+    SessionFormalities(SessionTable table, SessionWriter writer, SessionTrail trail) {
+        this.table = table;
+        this.writer = writer;
+        this.trail = trail;
+    }
 
-void approveAgenda(Session session) {
-store(session, new Formalities(session.formalities().type(), true), AGENDA_APPROVED);
-}
+    void approveAgenda(Session session) {
+        store(session, new Formalities(session.formalities().type(), true), AGENDA_APPROVED);
+    }
 
-/** A null argument keeps the recorded value. Returns whether anything changed. */
-@Transactional(propagation = Propagation.MANDATORY)
-public boolean correct(UUID id, @Nullable SessionType type, @Nullable Boolean agendaApproved) {
-Session session = table.lock(id);
-Formalities before = session.formalities();
-Formalities after = new Formalities(type == null ? before.type() : type, agendaApproved == null ? before.agendaApproved() : agendaApproved);
-if (after.equals(before)) { return false; }
-store(session, after, CORRECTED);
-return true;
-}
+    /** A null argument keeps the recorded value. Returns whether anything changed. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public boolean correct(UUID id, @Nullable SessionType type, @Nullable Boolean agendaApproved) {
+        Session session = table.lock(id);
+        Formalities before = session.formalities();
+        Formalities after = new Formalities(
+                type == null ? before.type() : type, agendaApproved == null ? before.agendaApproved() : agendaApproved);
+        if (after.equals(before)) {
+            return false;
+        }
+        store(session, after, CORRECTED);
+        return true;
+    }
 
-private void store(Session session, Formalities formalities, String event) {
-writer.formalities(session.id(), formalities);
-trail.formalities(session, formalities, event);
-}
+    private void store(Session session, Formalities formalities, String event) {
+        writer.formalities(session.id(), formalities);
+        trail.formalities(session, formalities, event);
+    }
 }

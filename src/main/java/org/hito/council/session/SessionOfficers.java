@@ -23,7 +23,7 @@ public class SessionOfficers {
     private final SessionToken token;
     private final People people;
 
-    SessionOfficers(SessionAccess access, SessionWriter writer, SessionTrail trail, SessionToken token,  People people) {
+    SessionOfficers(SessionAccess access, SessionWriter writer, SessionTrail trail, SessionToken token, People people) {
         this.access = access;
         this.writer = writer;
         this.trail = trail;
@@ -50,8 +50,11 @@ public class SessionOfficers {
 
     /** Fills the offices of a locked session that is open, or begins now, for the given attendance. */
     void assign(Session session, List<SessionSeat> seats, Map<Office, UUID> named, Instant now) {
-        List<UUID> staff = List.of(session.secretary(), named.getOrDefault(Office.SECRETARY, session.currentSecretary()));
-        Set<UUID> eligible = eligible(session, seats, OfficerSuccession.present(seats).toList(), staff).stream()
+        List<UUID> staff =
+                List.of(session.secretary(), named.getOrDefault(Office.SECRETARY, session.currentSecretary()));
+        Set<UUID> eligible = eligible(
+                        session, seats, OfficerSuccession.present(seats).toList(), staff)
+                .stream()
                 .map(PersonView::id)
                 .collect(Collectors.toSet());
         store(session, new OfficerSuccession(session, seats, eligible).resolve(named, now));
@@ -83,7 +86,8 @@ public class SessionOfficers {
         return ids.stream()
                 .flatMap(it -> Stream.ofNullable(known.get(it)))
                 .filter(it -> it.enabled() && !it.has(Role.AUDITOR))
-                .filter(it -> members.contains(it.id()) ? !it.has(Role.ADMINISTRATOR) : access.takesMinutes(it, session))
+                .filter(it ->
+                        members.contains(it.id()) ? !it.has(Role.ADMINISTRATOR) : access.takesMinutes(it, session))
                 .toList();
     }
 }

@@ -30,7 +30,15 @@ public class SessionRoll {
     private final Bodies bodies;
     private final Clock clock;
 
-    SessionRoll(SessionTable table, SessionWriter writer, SessionTrail trail, SessionOfficers officers, Attendants attendants, NoteAttendance noteAttendance, Bodies bodies, Clock clock) {
+    SessionRoll(
+            SessionTable table,
+            SessionWriter writer,
+            SessionTrail trail,
+            SessionOfficers officers,
+            Attendants attendants,
+            NoteAttendance noteAttendance,
+            Bodies bodies,
+            Clock clock) {
         this.table = table;
         this.writer = writer;
         this.trail = trail;
@@ -74,8 +82,7 @@ public class SessionRoll {
 
     private void follow(Session session) {
         Instant now = clock.instant();
-        Map<UUID, SessionSeat> before =
-                session.seats().stream().collect(Collectors.toMap(SessionSeat::seat, it -> it));
+        Map<UUID, SessionSeat> before = session.seats().stream().collect(Collectors.toMap(SessionSeat::seat, it -> it));
         List<SessionSeat> after = today(session.body()).stream()
                 .map(it -> before.getOrDefault(it.seat(), it).heldBy(it.holder(), it.substitute(), now))
                 .toList();

@@ -87,7 +87,10 @@ public record SessionSeat(
                 who,
                 arrived == null ? at : arrived,
                 null,
-                Stream.concat(before.stream(), Stream.of(new Stay(next, who, at, null, next == AttendanceMode.SUBSTITUTE ? holder : null)))
+                Stream.concat(
+                                before.stream(),
+                                Stream.of(new Stay(
+                                        next, who, at, null, next == AttendanceMode.SUBSTITUTE ? holder : null)))
                         .toList());
     }
 

@@ -16,7 +16,12 @@ import org.jspecify.annotations.Nullable;
  * @param voting the round of the point that is open, or null; read only for whoever runs it
  */
 public record SessionStanding(
-        UUID person, boolean chairs, boolean keeps, boolean responsible, Map<UUID, InitiativeStatus> initiatives, @Nullable Round voting) {
+        UUID person,
+        boolean chairs,
+        boolean keeps,
+        boolean responsible,
+        Map<UUID, InitiativeStatus> initiatives,
+        @Nullable Round voting) {
 
     /** Chair and secretary run it together. */
     public boolean runs() {

@@ -73,7 +73,8 @@ class SessionTable {
     }
 
     private List<Session> lockOpen(String condition, Object value) {
-        return all(jdbc.sql("SELECT id FROM council_session WHERE status = 'OPEN' AND " + condition + " ORDER BY id FOR UPDATE")
+        return all(jdbc.sql("SELECT id FROM council_session WHERE status = 'OPEN' AND " + condition
+                        + " ORDER BY id FOR UPDATE")
                 .param(value)
                 .query(UUID.class)
                 .list());
@@ -85,7 +86,8 @@ class SessionTable {
         }
         UUID[] wanted = ids.toArray(UUID[]::new);
         Parts parts = new Parts(seats(wanted), agenda(wanted, hands(wanted)), remarks(wanted));
-        return jdbc.sql("SELECT *, officers AS terms FROM council_session WHERE id = ANY (?) ORDER BY planned DESC, id DESC")
+        return jdbc.sql(
+                        "SELECT *, officers AS terms FROM council_session WHERE id = ANY (?) ORDER BY planned DESC, id DESC")
                 .param(wanted)
                 .query((row, n) -> session(row, parts))
                 .list();
@@ -122,7 +124,10 @@ class SessionTable {
                 parts.agenda().getOrDefault(id, List.of()),
                 parts.remarks().getOrDefault(id, List.of()),
                 row.getInt("revision"),
-                OFFICERS.mapRow(row, 0), new Formalities(row.getString("type") == null ? null : StoredWord.of(SessionType.class, row.getString("type")), row.getBoolean("agenda_approved")));
+                OFFICERS.mapRow(row, 0),
+                new Formalities(
+                        row.getString("type") == null ? null : StoredWord.of(SessionType.class, row.getString("type")),
+                        row.getBoolean("agenda_approved")));
     }
 
     private Map<UUID, List<SessionSeat>> seats(UUID[] sessions) {

@@ -29,7 +29,7 @@ class SessionTrail {
                 .with("notice", session.notice())
                 .with("secretary", session.secretary().toString())
                 .with("secondCall", session.secondCall())
-.with("sessionType", session.formalities().typeName())
+                .with("sessionType", session.formalities().typeName())
                 .with("convenedAt", session.convenedAt().toString())
                 .with(
                         "agenda",
@@ -61,7 +61,8 @@ class SessionTrail {
         return seats.stream().map(it -> it.seat() + " " + it.holder()).sorted().toList();
     }
 
-    void attendanceCorrected(Session session, SessionSeat before, SessionSeat after, List<SessionSeat> seats, String grounds) {
+    void attendanceCorrected(
+            Session session, SessionSeat before, SessionSeat after, List<SessionSeat> seats, String grounds) {
         trail.record(of(session, "council.attendance-corrected")
                 .with("seat", after.seat().toString())
                 .with("institution", after.institution())
@@ -87,8 +88,12 @@ class SessionTrail {
         UUID person = officers.current(office).orElse(null);
         String event = office == Office.CHAIR ? "council.session-chair-named" : "council.session-secretary-named";
         trail.record(of(session, person == null ? "council.session-office-ended" : event)
-                .with("person", text(person == null ? session.officers().current(office).orElse(null) : person))
-                .with("officers", officers.terms().stream().map(SessionTrail::term).toList()));
+                .with(
+                        "person",
+                        text(person == null ? session.officers().current(office).orElse(null) : person))
+                .with(
+                        "officers",
+                        officers.terms().stream().map(SessionTrail::term).toList()));
     }
 
     private static Map<String, @Nullable Object> term(OfficerTerm term) {
@@ -178,10 +183,12 @@ class SessionTrail {
     }
 
     void formalities(Session session, Formalities formalities, String event) {
-trail.record(of(session, event).with("sessionType", formalities.typeName()).with("agendaApproved", formalities.agendaApproved()));
-}
+        trail.record(of(session, event)
+                .with("sessionType", formalities.typeName())
+                .with("agendaApproved", formalities.agendaApproved()));
+    }
 
-void remarked(Session session, SessionRemark remark) {
+    void remarked(Session session, SessionRemark remark) {
         trail.record(of(session, "council.session-remarked").with("text", remark.text()));
     }
 

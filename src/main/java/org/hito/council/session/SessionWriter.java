@@ -38,7 +38,8 @@ class SessionWriter {
                 Timestamp.from(session.convenedAt()),
                 Timestamp.from(session.planned()),
                 session.minutes(),
-                session.status().name(), session.formalities().typeName());
+                session.status().name(),
+                session.formalities().typeName());
         add(session.id(), session.agenda());
     }
 
@@ -193,10 +194,14 @@ class SessionWriter {
     }
 
     void formalities(UUID session, Formalities formalities) {
-jdbc.update("UPDATE council_session SET type = ?, agenda_approved = ? WHERE id = ?", formalities.typeName(), formalities.agendaApproved(), session);
-}
+        jdbc.update(
+                "UPDATE council_session SET type = ?, agenda_approved = ? WHERE id = ?",
+                formalities.typeName(),
+                formalities.agendaApproved(),
+                session);
+    }
 
-void remark(UUID session, SessionRemark remark) {
+    void remark(UUID session, SessionRemark remark) {
         jdbc.update(
                 "INSERT INTO council_session_remark (id, session, person, at, text) VALUES (?, ?, ?, ?, ?)",
                 UUID.randomUUID(),

@@ -73,8 +73,8 @@ public class ShowHands {
                 .filter(it -> it.seat().equals(seat.seat()))
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.seat-not-found"));
-        boolean byHand = Objects.equals(rolled.voter(), seat.person()) &&
-                point.hands().stream().anyMatch(it -> it.seat().equals(seat.seat()) && it.stands(rolled.ballot()));
+        boolean byHand = Objects.equals(rolled.voter(), seat.person())
+                && point.hands().stream().anyMatch(it -> it.seat().equals(seat.seat()) && it.stands(rolled.ballot()));
         return Permission.granted()
                 .unless(!seat.present(), () -> new StateMoved("problem.seat-not-present", seat.institution()))
                 .unless(!rolled.votesInRoom(), () -> new StateMoved("problem.seat-does-not-vote"))

@@ -1,15 +1,15 @@
 package org.hito.dashboard.next;
 
-import org.hito.council.round.RoundAdjourned;
-import org.springframework.transaction.event.TransactionalEventListener;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import org.hito.council.round.RoundAdjourned;
 import org.hito.dashboard.next.OpenWithoutTask.Left;
 import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.event.TransactionalEventListener;
 
 /**
  * What was left open a short while ago, where there are many initiatives: whoever opens a page there does not wait until all of them
@@ -52,7 +52,9 @@ class LeftLately {
         return before.left;
     }
 
-/** A matter that was just adjourned or left without a quorum appears at once. */
-@TransactionalEventListener(RoundAdjourned.class)
-synchronized void invalidate() { found = null; }
+    /** A matter that was just adjourned or left without a quorum appears at once. */
+    @TransactionalEventListener(RoundAdjourned.class)
+    synchronized void invalidate() {
+        found = null;
+    }
 }

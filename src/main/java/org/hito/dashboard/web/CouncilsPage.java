@@ -1,6 +1,5 @@
 package org.hito.dashboard.web;
 
-import org.hito.dashboard.StartPage;
 import java.util.List;
 import org.hito.council.ahead.SessionSchedule;
 import org.hito.council.body.Bodies;
@@ -10,6 +9,7 @@ import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStatus;
+import org.hito.dashboard.StartPage;
 import org.hito.initiative.InitiativeList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;

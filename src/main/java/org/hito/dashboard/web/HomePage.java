@@ -1,6 +1,5 @@
 package org.hito.dashboard.web;
 
-import org.hito.initiative.InitiativeList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -8,6 +7,7 @@ import java.util.stream.Collectors;
 import org.hito.dashboard.StartPage;
 import org.hito.identity.Role;
 import org.hito.identity.community.FirstSteps;
+import org.hito.initiative.InitiativeList;
 import org.hito.workflow.task.MyTasks.TaskView;
 import org.hito.workflow.task.Notices;
 import org.springframework.stereotype.Controller;
@@ -41,9 +41,8 @@ class HomePage {
         List<InitiativeList.Row> candidates = desk.mine().isEmpty() ? desk.before() : desk.mine();
         List<InitiativeRows.Line> shown = rows.worstFirst(candidates);
         model.addAttribute("moreInitiatives", candidates.size() > shown.size());
-        Map<Boolean, List<InitiativeRows.Line>> byAttention =
-                shown.stream()
-                        .collect(Collectors.partitioningBy(line -> line.level().needsAttention()));
+        Map<Boolean, List<InitiativeRows.Line>> byAttention = shown.stream()
+                .collect(Collectors.partitioningBy(line -> line.level().needsAttention()));
         model.addAttribute("attention", byAttention.get(true));
         model.addAttribute("withoutAlerts", byAttention.get(false));
         model.addAttribute("tasks", tasks(desk));

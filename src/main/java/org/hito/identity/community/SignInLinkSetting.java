@@ -19,17 +19,27 @@ class SignInLinkSetting implements CommunitySetting, SignInLinkRule {
     }
 
     @Override
-    public boolean allowed() { return settings.value(this).equals("ON"); }
+    public boolean allowed() {
+        return settings.value(this).equals("ON");
+    }
 
     @Override
-    public String name() { return "SIGN_IN_LINKS"; }
+    public String name() {
+        return "SIGN_IN_LINKS";
+    }
 
     @Override
-    public String configured() { return "OFF"; }
+    public String configured() {
+        return "OFF";
+    }
 
     @Override
-    public Part part() { return Part.ACCESS; }
+    public Part part() {
+        return Part.ACCESS;
+    }
 
     @Override
-    public List<SettingChoice> choices() { return List.of(new SettingChoice("ON", null), new SettingChoice("OFF", null)); }
+    public List<SettingChoice> choices() {
+        return List.of(new SettingChoice("ON", null), new SettingChoice("OFF", null));
+    }
 }

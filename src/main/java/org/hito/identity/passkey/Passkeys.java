@@ -1,7 +1,5 @@
 package org.hito.identity.passkey;
 
-import org.hito.identity.IdentityCheckSource;
-import org.hito.identity.IdentityCheck;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -9,6 +7,8 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.identity.IdentityCheck;
+import org.hito.identity.IdentityCheckSource;
 import org.hito.identity.PasskeyRule;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -33,7 +33,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Component("passkeys")
 public class Passkeys implements SecondFactor, IdentityCheckSource {
 
-public static final String CHECK = "/me/passkey-check";
+    public static final String CHECK = "/me/passkey-check";
 
     private static final int LONGEST_LABEL = 60;
     private static final Set<Role> BOUND = Set.of(Role.ADMINISTRATOR, Role.SECRETARY, Role.AUDITOR);
@@ -86,13 +86,15 @@ public static final String CHECK = "/me/passkey-check";
     }
 
     @Override
-public List<Offer> offers(UUID person, Instant signedInAt) {
-List<Passkey> owned = offered() ? table.of(person) : List.of();
-return owned.isEmpty() || owned.stream().anyMatch(it -> it.madeAt().isAfter(signedInAt)) ? List.of() : List.of(new Offer(IdentityCheck.PASSKEY, CHECK));
-}
+    public List<Offer> offers(UUID person, Instant signedInAt) {
+        List<Passkey> owned = offered() ? table.of(person) : List.of();
+        return owned.isEmpty() || owned.stream().anyMatch(it -> it.madeAt().isAfter(signedInAt))
+                ? List.of()
+                : List.of(new Offer(IdentityCheck.PASSKEY, CHECK));
+    }
 
-@Override
-public boolean has(UUID person) {
+    @Override
+    public boolean has(UUID person) {
         return !table.of(person).isEmpty();
     }
 

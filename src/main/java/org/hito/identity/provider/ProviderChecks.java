@@ -29,7 +29,9 @@ public class ProviderChecks implements IdentityCheckSource {
                 .map(JoinedAccounts.Joined::provider)
                 .distinct()
                 .filter(providers.names()::containsKey)
-                .filter(provider -> linked.stream().noneMatch(it -> it.provider().equals(provider) && it.joinedAt().isAfter(signedInAt)))
+                .filter(provider -> linked.stream()
+                        .noneMatch(it ->
+                                it.provider().equals(provider) && it.joinedAt().isAfter(signedInAt)))
                 .map(it -> new Offer(check(it), "/sign-in/with/" + it + "?fresh=true"))
                 .toList();
     }

@@ -42,7 +42,9 @@ class ForgottenPasswordPages {
 
     @PostMapping("/forgotten-password")
     String ask(
-            @RequestParam(defaultValue = "") String who, @RequestParam @Nullable String to, HttpServletRequest request,
+            @RequestParam(defaultValue = "") String who,
+            @RequestParam @Nullable String to,
+            HttpServletRequest request,
             HttpServletResponse response,
             Model model,
             RedirectAttributes redirect) {
@@ -73,7 +75,7 @@ class ForgottenPasswordPages {
     }
 
     private String page(String who, @Nullable String to, Model model) {
-model.addAttribute("to", OwnPath.checked(to));
+        model.addAttribute("to", OwnPath.checked(to));
         model.addAttribute("who", who);
         model.addAttribute("byMail", forgotten.byMail());
         model.addAttribute("whomToAsk", forgotten.whomToAsk());

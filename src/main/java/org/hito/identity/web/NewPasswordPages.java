@@ -1,16 +1,16 @@
 package org.hito.identity.web;
 
-import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
-import org.hito.identity.People;
-import org.jspecify.annotations.Nullable;
+import jakarta.servlet.http.HttpServletResponse;
 import org.hito.command.NotACommand;
 import org.hito.identity.FieldsRefused;
 import org.hito.identity.FirmAccounts;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.PasswordChange;
+import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.NotFound;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -42,7 +42,7 @@ class NewPasswordPages {
 
     @GetMapping
     String show(@RequestParam(defaultValue = "") String token, @RequestParam @Nullable String to, Model model) {
-model.addAttribute("to", OwnPath.checked(to));
+        model.addAttribute("to", OwnPath.checked(to));
         model.addAttribute("holder", person(token));
         model.addAttribute("token", token);
         return "identity/new-password";
@@ -51,16 +51,22 @@ model.addAttribute("to", OwnPath.checked(to));
     @PostMapping
     ModelAndView set(
             @RequestParam(defaultValue = "") String token,
-            @RequestParam(defaultValue = "") String password, @RequestParam @Nullable String to, HttpServletRequest request, HttpServletResponse response,
+            @RequestParam(defaultValue = "") String password,
+            @RequestParam @Nullable String to,
+            HttpServletRequest request,
+            HttpServletResponse response,
             RedirectAttributes redirect) {
         try {
-            people.find(passwords.byLink(token, password)).filter(PersonView::enabled).ifPresent(it -> sessions.begin(it, request, response));
+            people.find(passwords.byLink(token, password))
+                    .filter(PersonView::enabled)
+                    .ifPresent(it -> sessions.begin(it, request, response));
             redirect.addFlashAttribute("notice", "identity.new-password.done");
             return new ModelAndView("redirect:" + sessions.next(to, request));
         } catch (FieldsRefused refused) {
             return Refused.page("identity/new-password", refused)
                     .addObject("holder", person(token))
-                    .addObject("token", token).addObject("to", OwnPath.checked(to));
+                    .addObject("token", token)
+                    .addObject("to", OwnPath.checked(to));
         }
     }
 
@@ -74,7 +80,8 @@ model.addAttribute("to", OwnPath.checked(to));
 
     @ExceptionHandler
     ModelAndView gone(NotFound gone, HttpServletRequest request) {
-        return LinkGone.page("identity.link-gone.password").addObject("to", OwnPath.checked(request.getParameter("to")));
+        return LinkGone.page("identity.link-gone.password")
+                .addObject("to", OwnPath.checked(request.getParameter("to")));
     }
 
     private PersonView person(String token) {

@@ -1,13 +1,13 @@
 package org.hito.identity.web;
 
-import org.springframework.http.HttpHeaders;
-import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
-import org.springframework.web.util.UriComponentsBuilder;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
 import java.net.URISyntaxException;
 import org.hito.platform.web.Paths;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
+import org.springframework.web.util.UriComponentsBuilder;
 
 /** Where somebody goes after signing in: a path of this application, never another place. */
 public final class OwnPath {
@@ -23,19 +23,25 @@ public final class OwnPath {
     }
 
     /** The page from which a form was sent or a fragment was loaded. */
-static String referring(HttpServletRequest request) {
-String root = ServletUriComponentsBuilder.fromContextPath(request).toUriString();
-String referrer = request.getHeader(HttpHeaders.REFERER);
-return referrer != null && referrer.startsWith(root) ? checked(referrer.substring(root.length())) : HOME;
-}
+    static String referring(HttpServletRequest request) {
+        String root = ServletUriComponentsBuilder.fromContextPath(request).toUriString();
+        String referrer = request.getHeader(HttpHeaders.REFERER);
+        return referrer != null && referrer.startsWith(root) ? checked(referrer.substring(root.length())) : HOME;
+    }
 
-/** The address of a sign-in step that remembers the page to open afterwards. */
-public static String leadingTo(String step, @Nullable String to) {
-String target = checked(to);
-return HOME.equals(target) ? step : UriComponentsBuilder.fromUriString(step).queryParam("to", "{to}").encode().buildAndExpand(target).toUriString();
-}
+    /** The address of a sign-in step that remembers the page to open afterwards. */
+    public static String leadingTo(String step, @Nullable String to) {
+        String target = checked(to);
+        return HOME.equals(target)
+                ? step
+                : UriComponentsBuilder.fromUriString(step)
+                        .queryParam("to", "{to}")
+                        .encode()
+                        .buildAndExpand(target)
+                        .toUriString();
+    }
 
-/** The path itself if it is one of ours, otherwise the start page. */
+    /** The path itself if it is one of ours, otherwise the start page. */
     public static String checked(@Nullable String path) {
         if (path == null || !path.startsWith("/") || path.startsWith("//") || path.indexOf('\\') >= 0) {
             return HOME;

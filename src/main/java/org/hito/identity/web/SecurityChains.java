@@ -1,7 +1,7 @@
 package org.hito.identity.web;
 
-import org.hito.identity.SignInLinks;
 import org.hito.identity.People;
+import org.hito.identity.SignInLinks;
 import org.hito.identity.Tokens;
 import org.hito.platform.NotFound;
 import org.hito.platform.web.ProblemAnswers;
@@ -153,7 +153,9 @@ class SecurityChains {
                         .permitAll()
                         .requestMatchers(
                                 "/sign-in",
-                                "/sign-in/demo", SignInLinks.PATH, SignInLinks.PATH + "/confirm",
+                                "/sign-in/demo",
+                                SignInLinks.PATH,
+                                SignInLinks.PATH + "/confirm",
                                 Sessions.SECOND_STEP,
                                 "/sign-in/with/**",
                                 "/login/oauth2/code/*",

@@ -104,16 +104,16 @@ public class Sessions {
     }
 
     /** Where to go after {@link #begin}: the page that was asked for, by way of the second step if one is needed. */
-public String next(@Nullable String to, HttpServletRequest request) {
-return half(request).isPresent() ? OwnPath.leadingTo(SECOND_STEP, to) : OwnPath.checked(to);
-}
+    public String next(@Nullable String to, HttpServletRequest request) {
+        return half(request).isPresent() ? OwnPath.leadingTo(SECOND_STEP, to) : OwnPath.checked(to);
+    }
 
-/** Whether the person is required to have a second factor and has none yet. */
-boolean mustCreateSecondFactor(PersonView person) {
-return second.stream().anyMatch(it -> it.askedOf(person, true) && !it.has(person.id()));
-}
+    /** Whether the person is required to have a second factor and has none yet. */
+    boolean mustCreateSecondFactor(PersonView person) {
+        return second.stream().anyMatch(it -> it.askedOf(person, true) && !it.has(person.id()));
+    }
 
-/** Who has to show a second factor in this browser, for a while. */
+    /** Who has to show a second factor in this browser, for a while. */
     public Optional<PersonView> halfIn(HttpServletRequest request) {
         return half(request).flatMap(it -> people.find(it.person)).filter(PersonView::enabled);
     }

@@ -7,7 +7,6 @@ import org.hito.platform.web.ProblemAnswers;
 import org.springframework.http.HttpMethod;
 import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.web.AuthenticationEntryPoint;
-import org.springframework.web.util.UriComponentsBuilder;
 
 /** Leads a stranger to the sign-in page and remembers in its address where he wanted to go; programs get 401. */
 class SignInEntryPoint implements AuthenticationEntryPoint {
@@ -30,7 +29,8 @@ class SignInEntryPoint implements AuthenticationEntryPoint {
             answers.send(refusal, request, response);
         } else {
             boolean reading = HttpMethod.GET.matches(request.getMethod());
-            response.sendRedirect(request.getContextPath() + signIn(reading ? OwnPath.asked(request) : OwnPath.referring(request)));
+            response.sendRedirect(
+                    request.getContextPath() + signIn(reading ? OwnPath.asked(request) : OwnPath.referring(request)));
         }
     }
 

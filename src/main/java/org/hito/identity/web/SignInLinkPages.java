@@ -41,17 +41,28 @@ class SignInLinkPages {
     }
 
     @GetMapping
-    ModelAndView show(@RequestParam @Nullable String token, @RequestParam @Nullable String to, @CookieValue(name = COOKIE, defaultValue = "") String browser, @Nullable Authentication known) {
+    ModelAndView show(
+            @RequestParam @Nullable String token,
+            @RequestParam @Nullable String to,
+            @CookieValue(name = COOKIE, defaultValue = "") String browser,
+            @Nullable Authentication known) {
         if (token == null) {
             return page(to);
         }
         return links.holder(token, browser)
                 .map(it -> page(to).addObject("holder", it).addObject("token", token))
-                .orElseGet(() -> known instanceof PersonAuthentication ? new ModelAndView("redirect:" + OwnPath.checked(to)) : invalid(to));
+                .orElseGet(() -> known instanceof PersonAuthentication
+                        ? new ModelAndView("redirect:" + OwnPath.checked(to))
+                        : invalid(to));
     }
 
     @PostMapping
-    ModelAndView request(@RequestParam(defaultValue = "") String username, @RequestParam @Nullable String to, @CookieValue(name = COOKIE, defaultValue = "") String browser, HttpServletRequest request, HttpServletResponse response) {
+    ModelAndView request(
+            @RequestParam(defaultValue = "") String username,
+            @RequestParam @Nullable String to,
+            @CookieValue(name = COOKIE, defaultValue = "") String browser,
+            HttpServletRequest request,
+            HttpServletResponse response) {
         if (!links.offered() || username.isBlank()) {
             return page(to);
         }
@@ -61,15 +72,28 @@ class SignInLinkPages {
             links.request(username, secret, OwnPath.checked(to), request.getRemoteAddr());
         } catch (TooMany tooMany) {
             response.setHeader(HttpHeaders.RETRY_AFTER, String.valueOf(tooMany.retryAfter()));
-            return error(to, HttpStatus.TOO_MANY_REQUESTS, "identity.sign-in.throttled").addObject("wait", tooMany.retryAfter()).addObject("username", username);
+            return error(to, HttpStatus.TOO_MANY_REQUESTS, "identity.sign-in.throttled")
+                    .addObject("wait", tooMany.retryAfter())
+                    .addObject("username", username);
         }
-        ResponseCookie cookie = ResponseCookie.from(COOKIE, secret).path(request.getContextPath() + SignInLinks.PATH).maxAge(SignInLinks.LIFETIME).httpOnly(true).secure(request.isSecure()).sameSite("Lax").build();
+        ResponseCookie cookie = ResponseCookie.from(COOKIE, secret)
+                .path(request.getContextPath() + SignInLinks.PATH)
+                .maxAge(SignInLinks.LIFETIME)
+                .httpOnly(true)
+                .secure(request.isSecure())
+                .sameSite("Lax")
+                .build();
         response.addHeader(HttpHeaders.SET_COOKIE, cookie.toString());
         return new ModelAndView("redirect:" + OwnPath.leadingTo(SignInLinks.PATH + "?sent=true", to));
     }
 
     @PostMapping("/confirm")
-    ModelAndView signIn(@RequestParam(defaultValue = "") String token, @RequestParam @Nullable String to, @CookieValue(name = COOKIE, defaultValue = "") String browser, HttpServletRequest request, HttpServletResponse response) {
+    ModelAndView signIn(
+            @RequestParam(defaultValue = "") String token,
+            @RequestParam @Nullable String to,
+            @CookieValue(name = COOKIE, defaultValue = "") String browser,
+            HttpServletRequest request,
+            HttpServletResponse response) {
         PersonView person = links.redeem(token, browser).orElse(null);
         if (person == null) {
             return invalid(to);
@@ -92,6 +116,7 @@ class SignInLinkPages {
     }
 
     private ModelAndView page(@Nullable String to) {
-        return new ModelAndView("identity/sign-in-link", "to", OwnPath.checked(to)).addObject("offered", links.offered());
+        return new ModelAndView("identity/sign-in-link", "to", OwnPath.checked(to))
+                .addObject("offered", links.offered());
     }
 }

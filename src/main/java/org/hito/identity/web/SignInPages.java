@@ -1,6 +1,5 @@
 package org.hito.identity.web;
 
-import org.hito.identity.SignInLinks;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
@@ -13,6 +12,7 @@ import org.hito.identity.OpenToFirms;
 import org.hito.identity.OtherWaysIn;
 import org.hito.identity.PersonView;
 import org.hito.identity.SignIn;
+import org.hito.identity.SignInLinks;
 import org.hito.platform.TooMany;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
@@ -23,7 +23,6 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.util.UriComponentsBuilder;
 
 /** Sign-in and sign-out in the browser. */
 @Controller
@@ -38,7 +37,13 @@ class SignInPages {
     private final OtherWaysIn others;
     private final SignInLinks links;
 
-    SignInPages(SignIn signIn, Sessions sessions, DemoProfile demo, FirstAdministrator first, OtherWaysIn others, SignInLinks links) {
+    SignInPages(
+            SignIn signIn,
+            Sessions sessions,
+            DemoProfile demo,
+            FirstAdministrator first,
+            OtherWaysIn others,
+            SignInLinks links) {
         this.signIn = signIn;
         this.sessions = sessions;
         this.demo = demo;
@@ -113,14 +118,12 @@ class SignInPages {
         return "redirect:" + sessions.next(to, request);
     }
 
-    
-
     private String page(@Nullable String to, String username, @Nullable String error, Model model) {
         model.addAttribute("to", OwnPath.checked(to));
         model.addAttribute("username", username);
         model.addAttribute("error", error);
-model.addAttribute("linkOffered", links.offered());
-model.addAttribute("forgotten", OwnPath.leadingTo("/forgotten-password", to));
+        model.addAttribute("linkOffered", links.offered());
+        model.addAttribute("forgotten", OwnPath.leadingTo("/forgotten-password", to));
         model.addAttribute("firstIsOpen", first.isOpen());
         model.addAttribute("others", others.offered(OwnPath.checked(to)));
         model.addAttribute("demoPeople", demo.on() ? DemoPeople.all() : List.of());

@@ -37,7 +37,8 @@ public class WhatsAppLinks {
     }
 
     private String link(String key, Instant when, String path) {
-        String text = messages.getMessage(key, new Object[] {settings.publicUrl() + path, moments.moment(when)}, LocaleContextHolder.getLocale());
+        String text = messages.getMessage(
+                key, new Object[] {settings.publicUrl() + path, moments.moment(when)}, LocaleContextHolder.getLocale());
         return "https://wa.me/?text=" + UriUtils.encode(text, StandardCharsets.UTF_8);
     }
 }

@@ -17,10 +17,17 @@ class BriefsTest {
 
     private static final String SUBMIT = "submit-milestone";
 
-    @Autowired CreationScene scene;
-    @Autowired Briefs briefs;
-    @Autowired MockMvc mvc;
-    @Autowired As as;
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    Briefs briefs;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
 
     @Test
     void theVoteOnAResubmissionShowsWhatChanged() {
@@ -30,9 +37,18 @@ class BriefsTest {
         scene.council(stage, Vote.RETURN);
         submit(stage, "Aprobar el hito con <b>doce</b> empresas.");
 
-        assertThat(brief(stage).changes()).filteredOn(it -> it.after().contains("doce")).extracting(Brief.Change::before).containsExactly("Aprobar el hito con diez empresas.");
-        assertThat(Answer.of(mvc, 200, get("/rounds/" + scene.openRound(stage).id()).with(as.visitor(scene.chair(stage)))))
-                .containsSubsequence("Observaciones de la decisión anterior", "Respuesta: ", "con diez empresas", "&lt;b&gt;doce", "id=\"ballot\"");
+        assertThat(brief(stage).changes())
+                .filteredOn(it -> it.after().contains("doce"))
+                .extracting(Brief.Change::before)
+                .containsExactly("Aprobar el hito con diez empresas.");
+        assertThat(Answer.of(
+                        mvc, 200, get("/rounds/" + scene.openRound(stage).id()).with(as.visitor(scene.chair(stage)))))
+                .containsSubsequence(
+                        "Observaciones de la decisión anterior",
+                        "Respuesta: ",
+                        "con diez empresas",
+                        "&lt;b&gt;doce",
+                        "id=\"ballot\"");
     }
 
     private void submit(CreationScene.Stage stage, String request) {
@@ -41,6 +57,8 @@ class BriefsTest {
     }
 
     private Brief brief(CreationScene.Stage stage) {
-        return scene.as(scene.chair(stage), () -> briefs.of(scene.openRound(stage).item().id()));
+        return scene.as(
+                scene.chair(stage),
+                () -> briefs.of(scene.openRound(stage).item().id()));
     }
 }

@@ -18,7 +18,9 @@ class LabelledValuesTest {
         after.addRow("Plan", "Fair", "Ana", "10");
         after.addRow("Plan", "Study", "Luis", "25");
 
-        assertThat(after.changesSince(before)).containsExactly(new Change("Plan › Course", "", "Course\nEva\n5"), new Change("Plan › Study", "20", "25"));
+        assertThat(after.changesSince(before))
+                .containsExactly(
+                        new Change("Plan › Course", "", "Course\nEva\n5"), new Change("Plan › Study", "20", "25"));
     }
 
     @Test

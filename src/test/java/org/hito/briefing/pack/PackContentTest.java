@@ -36,11 +36,20 @@ import org.springframework.test.context.ActiveProfiles;
 @ActiveProfiles("demo")
 class PackContentTest {
 
-    @Autowired PointChapters chapters;
-    @Autowired SessionOfTask sessions;
-    @Autowired RoundList rounds;
-    @Autowired CouncilScene scene;
-    @Autowired JdbcClient jdbc;
+    @Autowired
+    PointChapters chapters;
+
+    @Autowired
+    SessionOfTask sessions;
+
+    @Autowired
+    RoundList rounds;
+
+    @Autowired
+    CouncilScene scene;
+
+    @Autowired
+    JdbcClient jdbc;
 
     @BeforeEach
     void useSpanish() {
@@ -53,26 +62,55 @@ class PackContentTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"MILESTONE, Probabilidad, Huella", "PROJECT, Presupuesto, Entregables", "YEAR, Recursos de operación, Avance"})
+    @CsvSource({
+        "MILESTONE, Probabilidad, Huella",
+        "PROJECT, Presupuesto, Entregables",
+        "YEAR, Recursos de operación, Avance"
+    })
     void aOnePageBriefPrecedesTheDocument(ItemKind kind, String inBrief, String inDocument) {
         List<Printed> parts = print(kind, 1);
 
         assertThat(parts.get(0).pages()).isOne();
-        assertThat(parts.get(0).text()).contains("Montos", "Riesgos principales", "Concepto del Consejo Asesor", "Estado actual de la iniciativa", inBrief);
+        assertThat(parts.get(0).text())
+                .contains(
+                        "Montos",
+                        "Riesgos principales",
+                        "Concepto del Consejo Asesor",
+                        "Estado actual de la iniciativa",
+                        inBrief);
         assertThat(parts.get(1).text()).contains(inDocument).doesNotContain("??");
     }
 
     @Test
     void aResubmissionShowsTheAnswersAndTheChanges() {
-        assertThat(print(ItemKind.MILESTONE, 2).get(0).text()).containsSubsequence("Observaciones de la decisión anterior", "Respuesta:", "Cambios desde la presentación anterior");
+        assertThat(print(ItemKind.MILESTONE, 2).get(0).text())
+                .containsSubsequence(
+                        "Observaciones de la decisión anterior",
+                        "Respuesta:",
+                        "Cambios desde la presentación anterior");
     }
 
     private record Printed(int pages, String text) {}
 
     private List<Printed> print(ItemKind kind, int submission) {
-        Item item = rounds.item(id("SELECT i.id FROM council_item i JOIN initiative n ON n.id = i.initiative WHERE n.demo AND i.kind = ? AND i.submission = ? ORDER BY i.submitted_at", kind.name(), submission));
+        Item item = rounds.item(id(
+                "SELECT i.id FROM council_item i JOIN initiative n ON n.id = i.initiative WHERE n.demo AND i.kind = ? AND i.submission = ? ORDER BY i.submitted_at",
+                kind.name(),
+                submission));
         Session session = sessions.get(id("SELECT id FROM council_session WHERE body = ?", item.body()));
-        AgendaPoint point = new AgendaPoint(1, item.id(), item.title(), kind, item.initiative(), false, AgendaStatus.WAITING, null, 0, 0, null, List.of());
+        AgendaPoint point = new AgendaPoint(
+                1,
+                item.id(),
+                item.title(),
+                kind,
+                item.initiative(),
+                false,
+                AgendaStatus.WAITING,
+                null,
+                0,
+                0,
+                null,
+                List.of());
         return scene.as(id("SELECT id FROM person WHERE username = 'chair'"), () -> {
             try (PackFiles files = new PackFiles()) {
                 List<Printed> printed = new ArrayList<>();

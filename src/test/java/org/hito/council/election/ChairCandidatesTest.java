@@ -32,13 +32,26 @@ import tools.jackson.databind.node.ObjectNode;
 @HitoTest
 class ChairCandidatesTest {
 
-    @Autowired CouncilScene scene;
-    @Autowired SessionClient client;
-    @Autowired CouncilCommands councils;
-    @Autowired Bodies bodies;
-    @Autowired CommunityCalendar calendar;
-    @Autowired MovableClock clock;
-    @Autowired RecordCheck records;
+    @Autowired
+    CouncilScene scene;
+
+    @Autowired
+    SessionClient client;
+
+    @Autowired
+    CouncilCommands councils;
+
+    @Autowired
+    Bodies bodies;
+
+    @Autowired
+    CommunityCalendar calendar;
+
+    @Autowired
+    MovableClock clock;
+
+    @Autowired
+    RecordCheck records;
 
     private Before council;
     private UUID secretary;
@@ -65,7 +78,9 @@ class ChairCandidatesTest {
         agenda.putArray("items").add(item.toString());
         String session = client.convened(secretary, agenda);
         replace(1);
-        assertThat(JsonPath.<List<Boolean>>read(client.ok(secretary, get(session), null), "$.agenda[0].choice.options[*].withdrawn")).containsExactly(true, false);
+        assertThat(JsonPath.<List<Boolean>>read(
+                        client.ok(secretary, get(session), null), "$.agenda[0].choice.options[*].withdrawn"))
+                .containsExactly(true, false);
         clock.moveTo(client.planned(session, secretary));
         client.ok(secretary, post(session + "/attendance"), client.attendance(4, "0", "1", "2", "3"));
         client.ok(secretary, post(session + "/items/1/open"), null);
@@ -74,8 +89,10 @@ class ChairCandidatesTest {
         allChoose(2);
         client.ok(secretary, post(session + "/close"), "{}");
 
-        String minutes = JsonPath.read(client.ok(secretary, get("/api/minutes?body=" + council.body()), null), "$.items[0].id");
-        assertThat(client.ok(secretary, get("/api/minutes/" + minutes), null)).contains("Se retiró la candidatura de member1 (Entidad 2)");
+        String minutes =
+                JsonPath.read(client.ok(secretary, get("/api/minutes?body=" + council.body()), null), "$.items[0].id");
+        assertThat(client.ok(secretary, get("/api/minutes/" + minutes), null))
+                .contains("Se retiró la candidatura de member1 (Entidad 2)");
         assertThat(chairNextMonth()).isEqualTo(members.get(2));
     }
 
@@ -136,16 +153,26 @@ class ChairCandidatesTest {
 
     /** The holders of seats 1 and 2 stand, as options 1 and 2. */
     private void propose(String way) {
-        String question = """
+        String question =
+                """
                 {"data":{"title":"Presidencia","text":"Elegir a quien preside","about":"CHAIR","candidates":["%s","%s"],
                   "from":"%s","by":"MOST_VOTES","tie":"NOBODY","way":"%s"}}
-                """.formatted(council.seats().get(1), council.seats().get(2), calendar.today().plusDays(20), way);
-        item = UUID.fromString(JsonPath.read(client.refused(201, secretary, post("/api/bodies/" + council.body() + "/choices"), question), "$.item"));
+                """
+                        .formatted(
+                                council.seats().get(1),
+                                council.seats().get(2),
+                                calendar.today().plusDays(20),
+                                way);
+        item = UUID.fromString(JsonPath.read(
+                client.refused(201, secretary, post("/api/bodies/" + council.body() + "/choices"), question),
+                "$.item"));
     }
 
     private void replace(int seat) {
         members.set(seat, scene.person("successor", null));
-        scene.run(council.admin(), () -> councils.giveSeat(council.seats().get(seat), members.get(seat), calendar.today()));
+        scene.run(
+                council.admin(),
+                () -> councils.giveSeat(council.seats().get(seat), members.get(seat), calendar.today()));
     }
 
     private void allChoose(int option) {
@@ -153,11 +180,19 @@ class ChairCandidatesTest {
     }
 
     private void choose(int status, int member, int option) {
-        client.refused(status, members.get(member), put("/api/rounds/" + scene.last(item).id() + "/ballot"), "{\"data\":{\"option\":\"%d\"}}".formatted(option));
+        client.refused(
+                status,
+                members.get(member),
+                put("/api/rounds/" + scene.last(item).id() + "/ballot"),
+                "{\"data\":{\"option\":\"%d\"}}".formatted(option));
     }
 
     private UUID chairNextMonth() {
         clock.advance(Duration.ofDays(30));
-        return bodies.seats(council.body()).stream().filter(it -> it.position() == Position.CHAIR).findFirst().orElseThrow().holder();
+        return bodies.seats(council.body()).stream()
+                .filter(it -> it.position() == Position.CHAIR)
+                .findFirst()
+                .orElseThrow()
+                .holder();
     }
 }

@@ -53,7 +53,9 @@ final class CouncilModel {
         return seatOf(person)
                 .filter(it -> it.onRoll && it.holder != null)
                 .filter(it -> !inSession || person.equals(it.inRoom))
-                .filter(it -> it.voter == null ? !represented.contains(person) && !represented.contains(it.holder) : it.voter.equals(person))
+                .filter(it -> it.voter == null
+                        ? !represented.contains(person) && !represented.contains(it.holder)
+                        : it.voter.equals(person))
                 .isPresent();
     }
 
@@ -86,7 +88,8 @@ final class CouncilModel {
                 seat.inRoom = null;
             }
         }
-        List<UUID> present = seats.stream().map(it -> it.inRoom).filter(Objects::nonNull).toList();
+        List<UUID> present =
+                seats.stream().map(it -> it.inRoom).filter(Objects::nonNull).toList();
         attended.addAll(present);
         presiding = Stream.concat(Stream.of(seats.get(0).holder, presiding), present.stream())
                 .filter(it -> it != null && present.contains(it) && !closedAccounts.contains(it))

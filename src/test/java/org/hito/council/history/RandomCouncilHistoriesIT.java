@@ -65,20 +65,47 @@ class RandomCouncilHistoriesIT {
 
     private static final int SEATS = 5;
 
-    @Autowired CouncilScene scene;
-    @Autowired CouncilCommands councils;
-    @Autowired Commands commands;
-    @Autowired ConveneSession convene;
-    @Autowired TakeAttendance attendance;
-    @Autowired RoundStandings standings;
-    @Autowired MinutesList minutesList;
-    @Autowired PeopleRegister register;
-    @Autowired People people;
-    @Autowired RecordCheck records;
-    @Autowired CommunityCalendar calendar;
-    @Autowired MovableClock clock;
-    @Autowired JdbcClient jdbc;
-    @Autowired SessionClient client;
+    @Autowired
+    CouncilScene scene;
+
+    @Autowired
+    CouncilCommands councils;
+
+    @Autowired
+    Commands commands;
+
+    @Autowired
+    ConveneSession convene;
+
+    @Autowired
+    TakeAttendance attendance;
+
+    @Autowired
+    RoundStandings standings;
+
+    @Autowired
+    MinutesList minutesList;
+
+    @Autowired
+    PeopleRegister register;
+
+    @Autowired
+    People people;
+
+    @Autowired
+    RecordCheck records;
+
+    @Autowired
+    CommunityCalendar calendar;
+
+    @Autowired
+    MovableClock clock;
+
+    @Autowired
+    JdbcClient jdbc;
+
+    @Autowired
+    SessionClient client;
 
     private final List<UUID> everybody = new ArrayList<>();
     private final List<String> steps = new ArrayList<>();
@@ -110,8 +137,11 @@ class RandomCouncilHistoriesIT {
             voteInWriting();
         }
 
-        Set<AuditStream> streams = Set.of(AuditStream.body(council.body()), AuditStream.initiative(council.initiative()));
-        assertThat(records.in(streams, Set.of("roll", "ballot", "seat", "session", "minutes"))).as("%s", steps).isEmpty();
+        Set<AuditStream> streams =
+                Set.of(AuditStream.body(council.body()), AuditStream.initiative(council.initiative()));
+        assertThat(records.in(streams, Set.of("roll", "ballot", "seat", "session", "minutes")))
+                .as("%s", steps)
+                .isEmpty();
     }
 
     private void voteInWriting() {
@@ -134,7 +164,18 @@ class RandomCouncilHistoriesIT {
 
     private void holdSession() {
         Instant planned = clock.instant().plus(Duration.ofDays(21));
-        UUID session = scene.as(secretary, () -> convene.execute(new ConveneSession.Plan(council.body(), secretary, planned, 90, SessionMode.MIXED, "Sala 3", "Por correo", List.of(council.item()), List.of())));
+        UUID session = scene.as(
+                secretary,
+                () -> convene.execute(new ConveneSession.Plan(
+                        council.body(),
+                        secretary,
+                        planned,
+                        90,
+                        SessionMode.MIXED,
+                        "Sala 3",
+                        "Por correo",
+                        List.of(council.item()),
+                        List.of())));
         changeSomething();
         changeSomething();
         clock.moveTo(planned);
@@ -161,7 +202,9 @@ class RandomCouncilHistoriesIT {
         Minutes minutes = minutes();
         assertThat(minutes.chair()).as("%s", steps).isEqualTo(presided);
         assertVotersAreNamed(minutes);
-        assertThat(String.join(" ", minutes.spanish().words())).as("%s", steps).contains(model.attended.stream().map(this::name).toList());
+        assertThat(String.join(" ", minutes.spanish().words()))
+                .as("%s", steps)
+                .contains(model.attended.stream().map(this::name).toList());
         if (!model.closedAccounts.contains(presided)) {
             assertOnlyApprover(minutes, presided);
         }
@@ -177,7 +220,9 @@ class RandomCouncilHistoriesIT {
                 assertWhoChairs();
             }
         }
-        assertThat(round().roll().stream().map(RollSeat::voter).toList()).as("%s", steps).isEqualTo(model.seats.stream().map(it -> it.voter).toList());
+        assertThat(round().roll().stream().map(RollSeat::voter).toList())
+                .as("%s", steps)
+                .isEqualTo(model.seats.stream().map(it -> it.voter).toList());
     }
 
     private void tryBallot(UUID person) {
@@ -185,7 +230,9 @@ class RandomCouncilHistoriesIT {
             return;
         }
         log("ballot of " + name(person));
-        boolean accepted = succeeds(person, () -> scene.cast(round().id(), pick(List.of(Vote.APPROVE, Vote.APPROVE, Vote.APPROVE, Vote.REJECT))));
+        boolean accepted = succeeds(
+                person,
+                () -> scene.cast(round().id(), pick(List.of(Vote.APPROVE, Vote.APPROVE, Vote.APPROVE, Vote.REJECT))));
         assertThat(accepted).as("%s", steps).isEqualTo(model.mayVote(person));
         if (accepted) {
             model.voted(person);
@@ -198,7 +245,9 @@ class RandomCouncilHistoriesIT {
     private void assertWhoChairs() {
         Round round = round();
         if (round.open() && (openSession == null || model.chair() != null)) {
-            assertThat(everybody.stream().filter(it -> scene.as(it, () -> commands.permits(CloseRound.class, standings.context(round)))))
+            assertThat(everybody.stream()
+                            .filter(it ->
+                                    scene.as(it, () -> commands.permits(CloseRound.class, standings.context(round)))))
                     .as("%s", steps)
                     .containsExactlyElementsOf(Stream.ofNullable(model.chair()).toList());
         }
@@ -206,7 +255,9 @@ class RandomCouncilHistoriesIT {
 
     private void assertOnlyApprover(Minutes minutes, UUID presided) {
         Runnable approve = () -> commands.run(ApproveMinutes.class, Target.of(minutes.id()));
-        assertThat(everybody.stream().filter(it -> !it.equals(presided) && succeeds(it, approve))).as("%s", steps).isEmpty();
+        assertThat(everybody.stream().filter(it -> !it.equals(presided) && succeeds(it, approve)))
+                .as("%s", steps)
+                .isEmpty();
         assertThat(succeeds(presided, approve)).as("%s", steps).isTrue();
     }
 
@@ -241,12 +292,16 @@ class RandomCouncilHistoriesIT {
         } else if (kind == 5) {
             UUID person = pick(everybody);
             model.closedAccounts.add(person);
-            administer("close account of " + name(person), () -> register.change(person, new PeopleRegister.Change(null, null, null, false, null)));
+            administer(
+                    "close account of " + name(person),
+                    () -> register.change(person, new PeopleRegister.Change(null, null, null, false, null)));
         } else if (kind < 8) {
             seat.substitute = outsider();
             seat.substituteEndsToday = random.nextBoolean();
             LocalDate today = calendar.today();
-            administer("substitute " + index + " " + name(seat.substitute), () -> councils.giveSubstitute(id, seat.substitute, today, seat.substituteEndsToday ? today : null));
+            administer(
+                    "substitute " + index + " " + name(seat.substitute),
+                    () -> councils.giveSubstitute(id, seat.substitute, today, seat.substituteEndsToday ? today : null));
         } else {
             attend(IntStream.range(0, SEATS).filter(it -> it == index || model.seats.get(it).inRoom == null));
         }
@@ -254,7 +309,9 @@ class RandomCouncilHistoriesIT {
 
     private void replace(int index, UUID successor) {
         model.seats.get(index).holder = successor;
-        administer("seat " + index + " " + name(successor), () -> councils.giveSeat(council.seats().get(index), successor, calendar.today()));
+        administer(
+                "seat " + index + " " + name(successor),
+                () -> councils.giveSeat(council.seats().get(index), successor, calendar.today()));
     }
 
     private void attend(IntStream indexes) {
@@ -263,7 +320,8 @@ class RandomCouncilHistoriesIT {
             Place seat = model.seats.get(index);
             boolean absent = seat.holder == null || random.nextInt(6) == 0;
             boolean standsIn = seat.substitute != null && random.nextBoolean();
-            AttendanceMode mode = absent ? AttendanceMode.ABSENT : standsIn ? AttendanceMode.SUBSTITUTE : AttendanceMode.IN_PERSON;
+            AttendanceMode mode =
+                    absent ? AttendanceMode.ABSENT : standsIn ? AttendanceMode.SUBSTITUTE : AttendanceMode.IN_PERSON;
             seat.inRoom = absent ? null : standsIn ? seat.substitute : seat.holder;
             modes.put(council.seats().get(index), mode);
             log(index + " " + mode);
@@ -285,7 +343,9 @@ class RandomCouncilHistoriesIT {
 
     /** A former member who returns, or somebody new. */
     private UUID outsider() {
-        List<UUID> former = everybody.stream().filter(it -> model.seatOf(it).isEmpty() && !model.closedAccounts.contains(it)).toList();
+        List<UUID> former = everybody.stream()
+                .filter(it -> model.seatOf(it).isEmpty() && !model.closedAccounts.contains(it))
+                .toList();
         return former.isEmpty() || random.nextBoolean() ? newPerson() : pick(former);
     }
 
@@ -305,7 +365,10 @@ class RandomCouncilHistoriesIT {
     }
 
     private Minutes minutes() {
-        UUID id = jdbc.sql("SELECT id FROM council_minutes WHERE body = ?").param(council.body()).query(UUID.class).single();
+        UUID id = jdbc.sql("SELECT id FROM council_minutes WHERE body = ?")
+                .param(council.body())
+                .query(UUID.class)
+                .single();
         return scene.as(secretary, () -> minutesList.visible(id));
     }
 

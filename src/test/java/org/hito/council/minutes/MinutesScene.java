@@ -1,7 +1,5 @@
 package org.hito.council.minutes;
 
-import org.hito.command.Target;
-import org.hito.command.Commands;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -9,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.command.Target;
 import org.hito.council.body.BodyKind;
 import org.hito.council.body.Position;
 import org.hito.council.item.ItemKind;
@@ -72,7 +72,8 @@ public class MinutesScene {
             CastBallot castBallot,
             HandMadeRecords records,
             ApplicationEventPublisher events,
-            CouncilCommands councils, Commands commands) {
+            CouncilCommands councils,
+            Commands commands) {
         this.community = community;
         this.jdbc = jdbc;
         this.openItem = openItem;
@@ -264,11 +265,11 @@ public class MinutesScene {
         return close(council, session(council, List.of()));
     }
 
-/** The page of approved minutes that wait for this person's signature as secretary. */
-public String awaitingSignatureOf(UUID secretary) {
-Council usual = council();
-UUID minutes = held(new Council(usual.body, secretary, usual.director, usual.members, usual.seats));
-community.run(usual.chair(), () -> commands.run(ApproveMinutes.class, Target.of(minutes)));
-return "/minutes/" + minutes;
-}
+    /** The page of approved minutes that wait for this person's signature as secretary. */
+    public String awaitingSignatureOf(UUID secretary) {
+        Council usual = council();
+        UUID minutes = held(new Council(usual.body, secretary, usual.director, usual.members, usual.seats));
+        community.run(usual.chair(), () -> commands.run(ApproveMinutes.class, Target.of(minutes)));
+        return "/minutes/" + minutes;
+    }
 }

@@ -82,15 +82,21 @@ class MinutesTest {
                 .contains("12 de marzo de 2027, de 15:04 a 16:36")
                 .contains("Salón Botero, calle 53 núm. 45-77")
                 .contains("Señora Peña el 4 de marzo de 2027, para el 12 de marzo de 2027 a las 15:00")
-.contains("estaban presentes cinco miembros, de un total de siete")
-.contains("Suplente Gómez Entidad 4 Suplente de member3")
-.contains("Presencial, desde las 15:42")
-.contains("Ausentes member6 (Entidad 7)")
-.containsSubsequence("Punto 1. Movilizar la moda", "sujeto a las condiciones", "Punto 2. Mapa del cluster", "Devuelto para ajustes", "Punto 3. Plan de acción", "No hubo quórum")
-.contains("member2 (Entidad 3) declaró un impedimento", "Razones: «Somos proveedores».")
-.contains("Firmar el convenio Condición 1 Director Núñez 1 de mayo de 2031")
-.contains("Estaban presentes tres miembros y el quórum era de cuatro.")
-.contains("member1 dejó la siguiente constancia: Pido que conste mi apoyo.")
+                .contains("estaban presentes cinco miembros, de un total de siete")
+                .contains("Suplente Gómez Entidad 4 Suplente de member3")
+                .contains("Presencial, desde las 15:42")
+                .contains("Ausentes member6 (Entidad 7)")
+                .containsSubsequence(
+                        "Punto 1. Movilizar la moda",
+                        "sujeto a las condiciones",
+                        "Punto 2. Mapa del cluster",
+                        "Devuelto para ajustes",
+                        "Punto 3. Plan de acción",
+                        "No hubo quórum")
+                .contains("member2 (Entidad 3) declaró un impedimento", "Razones: «Somos proveedores».")
+                .contains("Firmar el convenio Condición 1 Director Núñez 1 de mayo de 2031")
+                .contains("Estaban presentes tres miembros y el quórum era de cuatro.")
+                .contains("member1 dejó la siguiente constancia: Pido que conste mi apoyo.")
                 .contains("Huella del texto (SHA-256) " + minutes.digest())
                 .contains("Borrador: pendiente de aprobación por quien presidió.");
         assertThat(part(minutes, "Votos").facts())
@@ -116,7 +122,7 @@ class MinutesTest {
         byte[] pdf = paper.of(told(scene.council()), "es");
 
         assertThat(Paper.pages(pdf)).isBetween(2, 3);
-PdfUa.mustBeArchival(pdf);
+        PdfUa.mustBeArchival(pdf);
     }
 
     @Test
@@ -131,7 +137,8 @@ PdfUa.mustBeArchival(pdf);
     void the_english_copy_has_the_parts_of_the_record() throws IOException {
         Minutes minutes = told(scene.council());
 
-        String read = Paper.text(paper.of(minutes, "en")) + Paper.text(paper.annex(minutes, "en").content());
+        String read = Paper.text(paper.of(minutes, "en"))
+                + Paper.text(paper.annex(minutes, "en").content());
 
         assertThat(minutes.english().words()).isNotEmpty().allSatisfy(word -> assertThat(Paper.tight(read))
                 .contains(Paper.tight(word)));
@@ -188,22 +195,27 @@ PdfUa.mustBeArchival(pdf);
     }
 
     @Test
-void a_draft_in_the_earlier_layout_keeps_its_digest_and_can_be_edited(@Autowired CanonicalText canonical, @Autowired ComposeDraft compose) {
-String text = """
+    void a_draft_in_the_earlier_layout_keeps_its_digest_and_can_be_edited(
+            @Autowired CanonicalText canonical, @Autowired ComposeDraft compose) {
+        String text =
+                """
                 {"body":"Consejo","parts":[\
                 {"facts":[],"heading":"%s 1. Plan","level":2,"point":1,"sentences":["Hito"],"table":null},\
                 {"facts":[],"heading":"Resolución","level":3,"point":1,"sentences":["Aprobado."],"table":null},\
                 {"facts":[],"heading":"Cierre","level":2,"sentences":["Fin."],"table":null}],"title":"Acta núm. 1"}""";
-String stored = "{\"en\":" + text.formatted("Item") + ",\"es\":" + text.formatted("Punto") + "}";
-CanonicalText.Both earlier = canonical.read(stored);
-UUID id = UUID.randomUUID();
-DraftPoint point = new DraftPoint(id, id, 1, 1, new DraftPoint.Wording(id, 1, "Plan", "Hubo debate.", "", id, MinutesScene.BEGIN));
+        String stored = "{\"en\":" + text.formatted("Item") + ",\"es\":" + text.formatted("Punto") + "}";
+        CanonicalText.Both earlier = canonical.read(stored);
+        UUID id = UUID.randomUUID();
+        DraftPoint point = new DraftPoint(
+                id, id, 1, 1, new DraftPoint.Wording(id, 1, "Plan", "Hubo debate.", "", id, MinutesScene.BEGIN));
 
-assertThat(canonical.write(earlier)).isEqualTo(stored);
-assertThat(compose.compose(earlier, List.of(point), List.of()).es().parts()).extracting(MinutesText.Part::heading).containsExactly("Punto 1. Plan", "Desarrollo", "Resolución", "Cierre");
-}
+        assertThat(canonical.write(earlier)).isEqualTo(stored);
+        assertThat(compose.compose(earlier, List.of(point), List.of()).es().parts())
+                .extracting(MinutesText.Part::heading)
+                .containsExactly("Punto 1. Plan", "Desarrollo", "Resolución", "Cierre");
+    }
 
-@Test
+    @Test
     void approved_minutes_never_change_their_words() {
         Council council = scene.council();
         UUID id = scene.held(council);

@@ -11,21 +11,26 @@ import org.hito.testing.PdfUa;
 public final class Paper {
 
     /** Left out, because it would interrupt a sentence that continues on the next page. */
-private static final Pattern MINUTES_FOOTER = Pattern.compile("(?m)^(Acta núm|Minutes no)\\. \\d+[^/·\\n]* · [^/]*\\d+ / \\d+\\s*$");
+    private static final Pattern MINUTES_FOOTER =
+            Pattern.compile("(?m)^(Acta núm|Minutes no)\\. \\d+[^/·\\n]* · [^/]*\\d+ / \\d+\\s*$");
 
-private Paper() {}
+    private Paper() {}
 
     /** Its lines joined, of a paper that everybody can follow. */
     public static String text(byte[] pdf) throws IOException {
         PdfUa.mustHold(pdf);
         try (PDDocument document = Loader.loadPDF(pdf)) {
-            return flat(MINUTES_FOOTER.matcher(new PDFTextStripper().getText(document)).replaceAll(""));
+            return flat(MINUTES_FOOTER
+                    .matcher(new PDFTextStripper().getText(document))
+                    .replaceAll(""));
         }
     }
 
     public static int pages(byte[] pdf) throws IOException {
-try (PDDocument document = Loader.loadPDF(pdf)) { return document.getNumberOfPages(); }
-}
+        try (PDDocument document = Loader.loadPDF(pdf)) {
+            return document.getNumberOfPages();
+        }
+    }
 
     public static String flat(String text) {
         return text.replaceAll("\\s+", " ").strip();

@@ -127,9 +127,9 @@ class RecordInMinutesTest {
 
         assertThat(written())
                 .contains("estaban presentes cinco miembros, de un total de cinco")
-.contains("substitute Entidad 3 Suplente de member2, hasta las " + holderCame)
-.contains("member2 Entidad 3 Presencial, de " + holderCame + " a " + emptied)
-.contains("member1 Entidad 2 Presencial, hasta las " + left + ". Presencial, desde las " + back)
+                .contains("substitute Entidad 3 Suplente de member2, hasta las " + holderCame)
+                .contains("member2 Entidad 3 Presencial, de " + holderCame + " a " + emptied)
+                .contains("member1 Entidad 2 Presencial, hasta las " + left + ". Presencial, desde las " + back)
                 .contains("A las " + began + " member1 (Entidad 2) se opuso a aprobarlo sin votación.")
                 .contains("Entidad 1 member0 A favor, a mano alzada")
                 .contains("Entidad 2 member1 A favor Entidad 3")
@@ -137,8 +137,8 @@ class RecordInMinutesTest {
                 .contains("Entidad 4 member3 En contra No hay dinero")
                 .contains("Después votó en su dispositivo, y ese es el voto que cuenta.")
                 .contains("No hubo quórum para decidir")
-.contains("De cinco miembros habilitados, dos estaban presentes y ninguno votó. El quórum era de tres.")
-.doesNotContain("dos votos a favor");
+                .contains("De cinco miembros habilitados, dos estaban presentes y ninguno votó. El quórum era de tres.")
+                .doesNotContain("dos votos a favor");
     }
 
     @Test
@@ -216,6 +216,7 @@ class RecordInMinutesTest {
         String found = client.ok(secretary, get("/api/minutes?session=" + client.id(session)), null);
         UUID id = UUID.fromString(JsonPath.read(found, "$.items[0].id"));
         Minutes minutes = scene.as(council.chair(), () -> list.visible(id));
-return Paper.text(paper.of(minutes, "es")) + Paper.text(paper.annex(minutes, "es").content());
+        return Paper.text(paper.of(minutes, "es"))
+                + Paper.text(paper.annex(minutes, "es").content());
     }
 }

@@ -241,7 +241,11 @@ class WordsInMinutesTest {
         UUID minutes = UUID.fromString(JsonPath.read(told, "$.id"));
         assertThat(page(200, council.members().get(1), get("/rounds/" + vote))).contains("/minutes/" + minutes);
         assertThat(Paper.text(paper.of(community.as(council.secretary(), () -> list.visible(minutes)), "es")))
-                .contains("Acta núm. 2", "Votación por escrito", "Punto 1. Movilizar la moda", "Aprobado con cuatro votos a favor.")
+                .contains(
+                        "Acta núm. 2",
+                        "Votación por escrito",
+                        "Punto 1. Movilizar la moda",
+                        "Aprobado con cuatro votos a favor.")
                 .doesNotContain("Ausente", "Asistencia");
         api(200, council.secretary(), post("/api/minutes/" + minutes + "/points/1"), sent("Moda", "Por correo."));
         api(200, council.chair(), post("/api/minutes/" + minutes + "/approve"), null);

@@ -70,7 +70,7 @@ class RoundLifeTest {
         assertThat(scene.trail(council)).containsExactly("council.item-submitted", "council.round-opened");
         scene.run(council.admin(), () -> councils.vacate(council.seats().get(3)));
         assertThatThrownBy(() -> scene.vote(council, 3, APPROVE)).isInstanceOf(NotAllowed.class);
-assertThat(scene.last(council).tally().seats()).isEqualTo(7);
+        assertThat(scene.last(council).tally().seats()).isEqualTo(7);
     }
 
     @Test

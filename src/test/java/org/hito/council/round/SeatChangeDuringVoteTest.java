@@ -32,14 +32,29 @@ class SeatChangeDuringVoteTest {
 
     private static final String APPROVE = "{\"data\":{\"vote\":\"APPROVE\"}}";
 
-    @Autowired CouncilScene scene;
-    @Autowired SessionClient client;
-    @Autowired CouncilCommands councils;
-    @Autowired CommunityCalendar calendar;
-    @Autowired MovableClock clock;
-    @Autowired RecordCheck records;
-    @Autowired RoundList rounds;
-    @Autowired JdbcClient jdbc;
+    @Autowired
+    CouncilScene scene;
+
+    @Autowired
+    SessionClient client;
+
+    @Autowired
+    CouncilCommands councils;
+
+    @Autowired
+    CommunityCalendar calendar;
+
+    @Autowired
+    MovableClock clock;
+
+    @Autowired
+    RecordCheck records;
+
+    @Autowired
+    RoundList rounds;
+
+    @Autowired
+    JdbcClient jdbc;
 
     private Before council;
     private String round;
@@ -71,7 +86,9 @@ class SeatChangeDuringVoteTest {
         String decided = ballot(200, successor);
 
         assertThat(JsonPath.<String>read(decided, "$.outcome")).isEqualTo("APPROVED");
-        assertThat(JsonPath.<Map<String, Object>>read(decided, "$.roll[4]")).containsEntry("name", "successor").containsEntry("predecessor", "member4");
+        assertThat(JsonPath.<Map<String, Object>>read(decided, "$.roll[4]"))
+                .containsEntry("name", "successor")
+                .containsEntry("predecessor", "member4");
     }
 
     @Test
@@ -120,7 +137,9 @@ class SeatChangeDuringVoteTest {
     @Test
     void a_substitute_does_not_vote_after_the_last_day() {
         UUID substitute = scene.person("substitute", null);
-        scene.run(council.admin(), () -> councils.giveSubstitute(council.seats().get(1), substitute, calendar.today(), calendar.today()));
+        scene.run(
+                council.admin(),
+                () -> councils.giveSubstitute(council.seats().get(1), substitute, calendar.today(), calendar.today()));
         assertThat(client.tasks(substitute)).hasSize(1);
 
         clock.advance(Duration.ofDays(1));
@@ -141,7 +160,11 @@ class SeatChangeDuringVoteTest {
 
     @Test
     void the_phone_vote_of_a_former_member_does_not_become_a_ballot() {
-        client.ok(scene.secretary(council), post(round + "/phoned-votes"), "{\"seat\":\"%s\",\"vote\":\"APPROVE\"}".formatted(council.seats().get(1)));
+        client.ok(
+                scene.secretary(council),
+                post(round + "/phoned-votes"),
+                "{\"seat\":\"%s\",\"vote\":\"APPROVE\"}"
+                        .formatted(council.seats().get(1)));
         replace(1);
 
         client.ok(council.chair(), post(round + "/close"), "{}");

@@ -149,7 +149,10 @@ class SecretBallotTest {
         client.ok(secretary, post(session + "/close"), "{}");
         String minutes = client.ok(secretary, get("/api/minutes?session=" + client.id(session)), null);
         assertThat(client.ok(secretary, get("/api/minutes/" + JsonPath.read(minutes, "$.items[0].id")), null))
-                .contains("dos votos por la devolución, uno a favor y uno en contra.", "La votación fue secreta.", words.get(0));
+                .contains(
+                        "dos votos por la devolución, uno a favor y uno en contra.",
+                        "La votación fue secreta.",
+                        words.get(0));
     }
 
     @Test
@@ -296,22 +299,23 @@ class SecretBallotTest {
     }
 
     @Test
-void nobody_has_to_give_reasons() {
-Before council = scene.council(3, Rules.secretBallot(), List.of());
-opened(council, scene.secretary(council), 3);
-String ballot = "/api/rounds/" + scene.last(council).id() + "/ballot";
-String task = task(council.chair());
-assertThat(client.ok(council.chair(), get(task + "/form"), null)).contains("Opcionales en una votación secreta");
+    void nobody_has_to_give_reasons() {
+        Before council = scene.council(3, Rules.secretBallot(), List.of());
+        opened(council, scene.secretary(council), 3);
+        String ballot = "/api/rounds/" + scene.last(council).id() + "/ballot";
+        String task = task(council.chair());
+        assertThat(client.ok(council.chair(), get(task + "/form"), null))
+                .contains("Opcionales en una votación secreta");
 
-client.ok(council.chair(), post(task + "/complete"), "{\"data\":{\"vote\":\"RETURN\"}}");
-client.ok(council.members().get(1), put(ballot), "{\"data\":{\"vote\":\"REJECT\"}}");
-client.ok(council.members().get(2), put(ballot), "{\"data\":{\"vote\":\"ABSTAIN\"}}");
+        client.ok(council.chair(), post(task + "/complete"), "{\"data\":{\"vote\":\"RETURN\"}}");
+        client.ok(council.members().get(1), put(ballot), "{\"data\":{\"vote\":\"REJECT\"}}");
+        client.ok(council.members().get(2), put(ballot), "{\"data\":{\"vote\":\"ABSTAIN\"}}");
 
-assertThat(scene.last(council).end().outcome()).isEqualTo(Outcome.RETURNED);
-assertThat(scene.last(council).secretGrounds()).isEmpty();
-}
+        assertThat(scene.last(council).end().outcome()).isEqualTo(Outcome.RETURNED);
+        assertThat(scene.last(council).secretGrounds()).isEmpty();
+    }
 
-/** The milestone is the only point of a session, voted on in secret by whoever is there. */
+    /** The milestone is the only point of a session, voted on in secret by whoever is there. */
     private String opened(Before council, UUID secretary, int seats) {
         String session = client.convened(secretary, client.filled(secretary, council.body()));
         String arranged = client.ok(secretary, post(session + "/agenda"), inSecret());

@@ -30,14 +30,29 @@ import org.springframework.test.web.servlet.MockMvc;
 @HitoTest
 class WaitForAllPresentTest {
 
-    @Autowired CouncilScene scene;
-    @Autowired SessionClient client;
-    @Autowired CouncilCommands councils;
-    @Autowired Bodies bodies;
-    @Autowired CommunityCalendar calendar;
-    @Autowired MovableClock clock;
-    @Autowired MockMvc mvc;
-    @Autowired As as;
+    @Autowired
+    CouncilScene scene;
+
+    @Autowired
+    SessionClient client;
+
+    @Autowired
+    CouncilCommands councils;
+
+    @Autowired
+    Bodies bodies;
+
+    @Autowired
+    CommunityCalendar calendar;
+
+    @Autowired
+    MovableClock clock;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
 
     private Before council;
     private UUID secretary;
@@ -102,22 +117,39 @@ class WaitForAllPresentTest {
     @Test
     void a_request_without_the_setting_means_off_for_a_new_body_and_unchanged_for_an_existing_one() {
         UUID admin = scene.person("admin", "ADMINISTRATOR");
-        String created = client.refused(201, admin, post("/api/bodies"), "{\"kind\":\"COMMITTEE\",\"name\":\"%s\",\"settings\":{}}".formatted(UUID.randomUUID()));
+        String created = client.refused(
+                201,
+                admin,
+                post("/api/bodies"),
+                "{\"kind\":\"COMMITTEE\",\"name\":\"%s\",\"settings\":{}}".formatted(UUID.randomUUID()));
         String body = "/api/bodies/" + JsonPath.read(created, "$.id");
         assertThat(waits(created)).isFalse();
 
-        assertThat(waits(client.ok(admin, put(body + "/settings"), "{\"waitForAllPresent\":true}"))).isTrue();
-        assertThat(waits(client.ok(admin, put(body + "/settings"), "{\"noticeDays\":3}"))).isTrue();
-        assertThat(waits(client.refused(201, admin, post(body + "/rules"), "{\"settings\":{}}"))).isTrue();
-        assertThat(waits(client.ok(admin, put(body + "/settings"), "{\"waitForAllPresent\":false}"))).isFalse();
+        assertThat(waits(client.ok(admin, put(body + "/settings"), "{\"waitForAllPresent\":true}")))
+                .isTrue();
+        assertThat(waits(client.ok(admin, put(body + "/settings"), "{\"noticeDays\":3}")))
+                .isTrue();
+        assertThat(waits(client.refused(201, admin, post(body + "/rules"), "{\"settings\":{}}")))
+                .isTrue();
+        assertThat(waits(client.ok(admin, put(body + "/settings"), "{\"waitForAllPresent\":false}")))
+                .isFalse();
     }
 
     @Test
     void a_body_created_in_the_browser_waits() {
         String name = "Comité " + UUID.randomUUID();
-        Answer.of(mvc, 302, post("/bodies").param("kind", "COMMITTEE").param("name", name).with(as.visitor(scene.person("admin", "ADMINISTRATOR"))));
+        Answer.of(
+                mvc,
+                302,
+                post("/bodies")
+                        .param("kind", "COMMITTEE")
+                        .param("name", name)
+                        .with(as.visitor(scene.person("admin", "ADMINISTRATOR"))));
 
-        assertThat(bodies.all()).filteredOn(it -> it.name().equals(name)).extracting(it -> it.rule().waitForAllPresent()).containsExactly(true);
+        assertThat(bodies.all())
+                .filteredOn(it -> it.name().equals(name))
+                .extracting(it -> it.rule().waitForAllPresent())
+                .containsExactly(true);
     }
 
     @Test
@@ -125,13 +157,18 @@ class WaitForAllPresentTest {
         council = scene.council(3);
         String page = "/bodies/" + council.body();
         String offer = page + "/rule/wait-for-all-present";
-        scene.run(council.admin(), () -> councils.changeRule(council.body(), Rules.notice(9), calendar.today().plusDays(10)));
-        assertThat(Answer.of(mvc, 200, get(page).with(as.visitor(council.admin())))).contains(offer);
+        scene.run(
+                council.admin(),
+                () -> councils.changeRule(
+                        council.body(), Rules.notice(9), calendar.today().plusDays(10)));
+        assertThat(Answer.of(mvc, 200, get(page).with(as.visitor(council.admin()))))
+                .contains(offer);
 
         client.refused(403, council.chair(), post("/api" + offer), null);
         client.ok(council.admin(), post("/api" + offer), null);
 
-        assertThat(Answer.of(mvc, 200, get(page).with(as.visitor(council.admin())))).doesNotContain(offer);
+        assertThat(Answer.of(mvc, 200, get(page).with(as.visitor(council.admin()))))
+                .doesNotContain(offer);
         assertThat(bodies.get(council.body()).rule()).isEqualTo(CouncilRule.SIMPLE.withWaitForAllPresent(true));
         clock.advance(Duration.ofDays(10));
         assertThat(bodies.get(council.body()).rule()).isEqualTo(Rules.notice(9).withWaitForAllPresent(true));
@@ -148,7 +185,8 @@ class WaitForAllPresentTest {
     }
 
     private String present(int members) {
-        return client.attendance(7, IntStream.range(0, members).mapToObj(String::valueOf).toArray(String[]::new));
+        return client.attendance(
+                7, IntStream.range(0, members).mapToObj(String::valueOf).toArray(String[]::new));
     }
 
     private void approve(int members) {
@@ -156,7 +194,8 @@ class WaitForAllPresentTest {
     }
 
     private String round() {
-        return client.ok(council.chair(), get("/api/rounds/" + scene.last(council).id()), null);
+        return client.ok(
+                council.chair(), get("/api/rounds/" + scene.last(council).id()), null);
     }
 
     private static boolean waits(String json) {

@@ -63,7 +63,9 @@ class ActingOfficersTest extends SessionFixture {
         name(200, council.chair(), "chair", member(3));
         attend(secretary, "1", "2", "3", "4");
 
-        UUID claim = scene.as(member(2), () -> councils.claim(client.id(round), council.seats().get(4), "Es socio"));
+        UUID claim = scene.as(
+                member(2),
+                () -> councils.claim(client.id(round), council.seats().get(4), "Es socio"));
         String ruling = round + "/recusals/" + claim + "/ruling";
         String upheld = "{'ruling':'UPHELD','grounds':'Consta'}";
         send(403, council.chair(), ruling, upheld);
@@ -107,9 +109,13 @@ class ActingOfficersTest extends SessionFixture {
         begin("1", "2", "3");
         String swap = "UPDATE council_session SET officers = replace(officers, ?, ?) WHERE id = ?";
 
-        jdbc.sql(swap).params(member(1).toString(), member(2).toString(), client.id(session)).update();
+        jdbc.sql(swap)
+                .params(member(1).toString(), member(2).toString(), client.id(session))
+                .update();
         List<Difference> found = differences();
-        jdbc.sql(swap).params(member(2).toString(), member(1).toString(), client.id(session)).update();
+        jdbc.sql(swap)
+                .params(member(2).toString(), member(1).toString(), client.id(session))
+                .update();
 
         assertThat(found).extracting(Difference::field).containsExactly("officers");
         assertThat(differences()).isEmpty();

@@ -1,5 +1,10 @@
 package org.hito.council.session;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
+
 import com.jayway.jsonpath.JsonPath;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +14,7 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.FirmPost;
 import org.hito.council.body.SeatAdvisers;
 import org.hito.council.round.CouncilScene;
+import org.hito.council.round.CouncilScene.Before;
 import org.hito.initiative.Initiatives;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.MovableClock;
@@ -25,11 +31,6 @@ import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
-import org.hito.council.round.CouncilScene.Before;
 
 /** Sessions of an advisory council, from convening to the recommendations in the minutes. */
 @HitoTest
@@ -85,10 +86,12 @@ class AdvisorySessionTest {
             seats.add(new SeatAdvisers.Adviser(firm, community.person("adviser", null), FirmPost.MANAGER));
         }
         advisers = seats.stream().map(SeatAdvisers.Adviser::person).toList();
-        council = community.as(director, () -> community.inTransaction(() -> {
-            seatAdvisers.execute(promoters.initiative(), "Consejo Asesor " + UUID.randomUUID(), seats);
-            return initiatives.get(promoters.initiative()).advisoryBody();
-        }));
+        council = community.as(
+                director,
+                () -> community.inTransaction(() -> {
+                    seatAdvisers.execute(promoters.initiative(), "Consejo Asesor " + UUID.randomUUID(), seats);
+                    return initiatives.get(promoters.initiative()).advisoryBody();
+                }));
     }
 
     @AfterEach
@@ -108,11 +111,14 @@ class AdvisorySessionTest {
         String session = client.convened(secretary, council);
 
         assertThat(read(director, session).path("may").toString()).contains("attendance", "move", "cancel");
-        assertThat(read(advisers.get(0), session).path("may").toString()).contains("apologies").doesNotContain("cancel");
+        assertThat(read(advisers.get(0), session).path("may").toString())
+                .contains("apologies")
+                .doesNotContain("cancel");
         for (String path : List.of("/", "/councils", "/bodies/" + council)) {
             assertThat(page(advisers.get(0), path)).as(path).contains("/sessions/" + client.id(session));
         }
-        assertThat(page(advisers.get(0), "/sessions/" + client.id(session) + "/calendar.ics")).contains("BEGIN:VEVENT");
+        assertThat(page(advisers.get(0), "/sessions/" + client.id(session) + "/calendar.ics"))
+                .contains("BEGIN:VEVENT");
         client.refused(404, promoters.chair(), get(session), null);
         client.refused(404, otherSecretary, get(session), null);
     }
@@ -126,7 +132,9 @@ class AdvisorySessionTest {
 
         Answer.of(mvc, 302, request.with(as.visitor(director)));
 
-        assertThat(read(director, "/api/sessions?body=" + council).at("/items/0/agenda/0/title").asString())
+        assertThat(read(director, "/api/sessions?body=" + council)
+                        .at("/items/0/agenda/0/title")
+                        .asString())
                 .isEqualTo("Feria");
     }
 
@@ -147,7 +155,8 @@ class AdvisorySessionTest {
         client.refused(409, director, post(session + "/items"), "{\"item\":\"" + promoters.item() + "\"}");
         client.ok(director, post(session + "/items"), "{\"title\":\"Feria\",\"text\":\"Aprobar\",\"heard\":false}");
         Answer.of(mvc, 403, get("/bodies/" + council + "/choices/new").with(as.visitor(director)));
-        assertThat(read(director, session).path("agenda")).hasSize(5).allMatch(point -> point.path("heard").asBoolean());
+        assertThat(read(director, session).path("agenda")).hasSize(5).allMatch(point -> point.path("heard")
+                .asBoolean());
 
         String minutes = hold(session);
 
@@ -178,7 +187,9 @@ class AdvisorySessionTest {
         Answer.of(
                 mvc,
                 409,
-                post("/sessions/" + client.id(session) + "/attendance").param("seat-" + seat, "SUBSTITUTE").with(as.visitor(director)));
+                post("/sessions/" + client.id(session) + "/attendance")
+                        .param("seat-" + seat, "SUBSTITUTE")
+                        .with(as.visitor(director)));
 
         assertThat(read(director, session).path("status").asString()).isEqualTo("CONVENED");
     }
@@ -190,16 +201,26 @@ class AdvisorySessionTest {
         ObjectNode first = json.createObjectNode()
                 .put("title", "Plan")
                 .put("recommendations", " Formar <b>técnicos</b>\r\n\r\nVisitar plantas ");
-        first.putArray("tasks").addObject().put("text", "Cotizar el curso").put("person", "director-" + director).put("until", "2090-01-31");
+        first.putArray("tasks")
+                .addObject()
+                .put("text", "Cotizar el curso")
+                .put("person", "director-" + director)
+                .put("until", "2090-01-31");
         client.ok(secretary, post(minutes + "/points/1"), data(first));
-        client.ok(secretary, post(minutes + "/points/2"), "{\"data\":{\"title\":\"Metas\",\"recommendations\":\"Medir más\"}}");
+        client.ok(
+                secretary,
+                post(minutes + "/points/2"),
+                "{\"data\":{\"title\":\"Metas\",\"recommendations\":\"Medir más\"}}");
         client.ok(secretary, post(minutes + "/points/3"), "{\"data\":{\"title\":\"Sin conclusiones\"}}");
         client.ok(advisers.get(1), post(minutes + "/approve"), null);
 
         String list = "/api/bodies/" + council + "/recommendations?limit=1";
         JsonNode firstPage = read(director, list);
-        assertThat(firstPage.at("/items/0/recommendations")).extracting(JsonNode::asString).containsExactly("Formar <b>técnicos</b>", "Visitar plantas");
-        JsonNode lastPage = read(director, list + "&after=" + firstPage.path("next").asString());
+        assertThat(firstPage.at("/items/0/recommendations"))
+                .extracting(JsonNode::asString)
+                .containsExactly("Formar <b>técnicos</b>", "Visitar plantas");
+        JsonNode lastPage =
+                read(director, list + "&after=" + firstPage.path("next").asString());
         assertThat(lastPage.at("/items/0/title").asString()).isEqualTo("Metas");
         assertThat(lastPage.hasNonNull("next")).isFalse();
         assertThat(page(director, "/bodies/" + council)).contains("Formar &lt;b&gt;técnicos");

@@ -83,8 +83,12 @@ class AgendaTest {
                 .isTrue();
         assertThat(minutes(session, secretary))
                 .contains(
-                        "El Consejo se dio por informado.", "Proposiciones y varios", "a cargo de Ana Gómez", "Invitados", "Marta Ruiz")
-.doesNotContain("era de cero");
+                        "El Consejo se dio por informado.",
+                        "Proposiciones y varios",
+                        "a cargo de Ana Gómez",
+                        "Invitados",
+                        "Marta Ruiz")
+                .doesNotContain("era de cero");
         assertThat(client.trailOf(council.body())).contains("council.point-taken-up", "council.point-heard");
     }
 

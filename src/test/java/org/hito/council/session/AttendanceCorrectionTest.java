@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
-import org.hito.council.rule.Vote;
 import java.time.Duration;
 import java.util.List;
 import org.hito.council.rule.CouncilRule;
+import org.hito.council.rule.Vote;
 import org.hito.testing.Answer;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +23,8 @@ class AttendanceCorrectionTest extends SessionFixture {
         correct(200, 1, "'mode':'REMOTE'");
         correct(200, 4, "'mode':'IN_PERSON','arrived':'09:20'");
 
-        assertThat(read("$.attendance[*].mode")).isEqualTo(List.of("IN_PERSON", "REMOTE", "IN_PERSON", "ABSENT", "IN_PERSON"));
+        assertThat(read("$.attendance[*].mode"))
+                .isEqualTo(List.of("IN_PERSON", "REMOTE", "IN_PERSON", "ABSENT", "IN_PERSON"));
         assertThat(client.text(secretary, get(minutes))).contains("Error de digitación", "9:20");
         approveAndSign(minutes, council.chair(), secretary);
         correct(409, 3, "'mode':'REMOTE'");
@@ -39,21 +40,22 @@ class AttendanceCorrectionTest extends SessionFixture {
     }
 
     @Test
-void nobody_joins_a_vote_that_closed_because_everyone_present_had_voted() {
-convene(CouncilRule.SIMPLE.withWaitForAllPresent(true));
-clock.moveTo(planned);
-attend(secretary, "0", "1", "2");
-openPoint(secretary);
-List.of(0, 1, 2).forEach(it -> scene.vote(council, it, Vote.APPROVE));
-clock.advance(Duration.ofMinutes(30));
-minutes = close(secretary);
+    void nobody_joins_a_vote_that_closed_because_everyone_present_had_voted() {
+        convene(CouncilRule.SIMPLE.withWaitForAllPresent(true));
+        clock.moveTo(planned);
+        attend(secretary, "0", "1", "2");
+        openPoint(secretary);
+        List.of(0, 1, 2).forEach(it -> scene.vote(council, it, Vote.APPROVE));
+        clock.advance(Duration.ofMinutes(30));
+        minutes = close(secretary);
 
-assertThat(correct(409, 3, "'mode':'REMOTE'")).contains("todos los presentes habían votado");
-correct(200, 3, "'mode':'REMOTE','arrived':'09:20'");
-assertThat(client.text(secretary, get(minutes))).contains("Entidad 4, que queda como «Virtual»", "se da por cumplido el hito M1");
-}
+        assertThat(correct(409, 3, "'mode':'REMOTE'")).contains("todos los presentes habían votado");
+        correct(200, 3, "'mode':'REMOTE','arrived':'09:20'");
+        assertThat(client.text(secretary, get(minutes)))
+                .contains("Entidad 4, que queda como «Virtual»", "se da por cumplido el hito M1");
+    }
 
-@Test
+    @Test
     void a_point_without_a_quorum_cannot_gain_one() {
         begin("0", "1");
         openPoint(secretary);
@@ -82,7 +84,7 @@ assertThat(client.text(secretary, get(minutes))).contains("Entidad 4, que queda 
 
         assertThat(correct(409, 4, "'mode':'ABSENT'")).contains("comenzó antes de la hora");
         correct(200, 4, "'mode':'REMOTE'");
-assertThat(client.text(secretary, get(minutes))).contains("antes de la hora citada");
+        assertThat(client.text(secretary, get(minutes))).contains("antes de la hora citada");
     }
 
     @Test
@@ -104,11 +106,13 @@ assertThat(client.text(secretary, get(minutes))).contains("antes de la hora cita
 
         var visitor = as.visitor(secretary);
         mvc.perform(post(path + "/attendance")
-                        .with(visitor)
-                        .param("seat", council.seats().get(1).toString())
-                        .param("stay", "1").param("arrived", "09:00").param("left", "")
-                        .param("mode", "ABSENT")
-                        .param("grounds", "Estaba de viaje"));
+                .with(visitor)
+                .param("seat", council.seats().get(1).toString())
+                .param("stay", "1")
+                .param("arrived", "09:00")
+                .param("left", "")
+                .param("mode", "ABSENT")
+                .param("grounds", "Estaba de viaje"));
 
         assertThat(Answer.of(mvc, 200, get(path + "/draft").with(visitor)))
                 .contains("votó en el punto 1", "Estaba de viaje</textarea>", "value=\"09:00\"");
@@ -117,14 +121,22 @@ assertThat(client.text(secretary, get(minutes))).contains("antes de la hora cita
     private void decideWithThreeOfFour() {
         begin("0", "1", "2", "3");
         openPoint(secretary);
-        send(200, secretary, session + "/items/1/show-of-hands", "{'data':{'hands':[{'vote':'APPROVE'},{'vote':'APPROVE'},{'vote':'APPROVE'},{}]}}");
+        send(
+                200,
+                secretary,
+                session + "/items/1/show-of-hands",
+                "{'data':{'hands':[{'vote':'APPROVE'},{'vote':'APPROVE'},{'vote':'APPROVE'},{}]}}");
         send(200, council.chair(), session + "/items/1/count", "{}");
         clock.advance(Duration.ofMinutes(30));
         minutes = close(secretary);
     }
 
     private String correct(int status, int seat, String fields) {
-        return send(status, secretary, minutes + "/attendance",
-                "{'seat':'%s',%s,'grounds':'Error de digitación'}".formatted(council.seats().get(seat), fields));
+        return send(
+                status,
+                secretary,
+                minutes + "/attendance",
+                "{'seat':'%s',%s,'grounds':'Error de digitación'}"
+                        .formatted(council.seats().get(seat), fields));
     }
 }

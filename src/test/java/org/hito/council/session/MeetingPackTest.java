@@ -38,8 +38,20 @@ class MeetingPackTest extends SessionFixture {
         attach("cifras.csv", "a,b\n1,2\n".getBytes(StandardCharsets.UTF_8));
 
         try (PDDocument pack = pack(member(1))) {
-            assertThat(text(pack)).contains("Orden del día", "Página 1 de 4", "Página 4 de 4", "estudio.pdf A continuación, 2 páginas", "cifrado.pdf PDF protegido", "largo.pdf Demasiado extenso", "roto.pdf No se pudo leer", "cifras.csv No es un PDF");
-            PDOutlineItem attachment = pack.getDocumentCatalog().getDocumentOutline().getLastChild().getFirstChild();
+            assertThat(text(pack))
+                    .contains(
+                            "Orden del día",
+                            "Página 1 de 4",
+                            "Página 4 de 4",
+                            "estudio.pdf A continuación, 2 páginas",
+                            "cifrado.pdf PDF protegido",
+                            "largo.pdf Demasiado extenso",
+                            "roto.pdf No se pudo leer",
+                            "cifras.csv No es un PDF");
+            PDOutlineItem attachment = pack.getDocumentCatalog()
+                    .getDocumentOutline()
+                    .getLastChild()
+                    .getFirstChild();
             assertThat(attachment.getTitle()).isEqualTo("estudio.pdf");
             assertThat(attachment.findDestinationPage(pack)).isEqualTo(pack.getPage(2));
             assertThat(pack.getPage(1).getAnnotations()).hasSizeGreaterThanOrEqualTo(5);
@@ -56,8 +68,11 @@ class MeetingPackTest extends SessionFixture {
         send(200, member(1), openPoint(secretary) + "/recusals", "{'grounds':'Mi firma es parte.'}");
         String title = scene.last(council).item().title();
 
-        try (PDDocument recused = pack(member(1)); PDDocument other = pack(member(2))) {
-            assertThat(text(recused)).contains("omitido por impedimento", "Página 1 de 1").doesNotContain(title, "estudio.pdf");
+        try (PDDocument recused = pack(member(1));
+                PDDocument other = pack(member(2))) {
+            assertThat(text(recused))
+                    .contains("omitido por impedimento", "Página 1 de 1")
+                    .doesNotContain(title, "estudio.pdf");
             assertThat(text(other)).contains(title, "estudio.pdf");
         }
     }
@@ -70,7 +85,11 @@ class MeetingPackTest extends SessionFixture {
         UUID auditor = scene.person("auditora", "AUDITOR");
         pack(auditor).close();
 
-        assertThat(jdbc.sql("SELECT count(*) FROM audit_entry e WHERE event = 'audit.read' AND actor = ?").param(auditor).query(Integer.class).single()).isOne();
+        assertThat(jdbc.sql("SELECT count(*) FROM audit_entry e WHERE event = 'audit.read' AND actor = ?")
+                        .param(auditor)
+                        .query(Integer.class)
+                        .single())
+                .isOne();
     }
 
     @Test
@@ -94,7 +113,8 @@ class MeetingPackTest extends SessionFixture {
         }
         String path = "/sessions/" + client.id(session) + "/pack";
 
-        mvc.perform(get(path + ".pdf").header("Accept", "text/html").with(as.visitor(member(1)))).andExpect(header().string("Location", path + "?download=true"));
+        mvc.perform(get(path + ".pdf").header("Accept", "text/html").with(as.visitor(member(1))))
+                .andExpect(header().string("Location", path + "?download=true"));
         assertThat(page(member(1), path + "?download=true")).contains("Preparando la carpeta: 0 %");
         assertThat(page(member(1), path + ".pdf?direct=true")).startsWith("%PDF");
         assertThat(page(member(1), path)).doesNotContain("Preparando la carpeta");
@@ -103,8 +123,12 @@ class MeetingPackTest extends SessionFixture {
     @Test
     void whatsAppMessagesHoldOnlyADateAndALink() {
         begin("0", "1", "2");
-        assertThat(sharedText(session)).matches("Tenemos sesión el [^.]+\\. Consulte el orden del día y la carpeta en Hito: http\\S+" + client.id(session) + "\\?vote=true");
-        assertThat(sharedText(openPoint(secretary))).matches("Hay una votación abierta en la sesión\\. Lea y vote en Hito: http\\S+/rounds/" + scene.last(council).id());
+        assertThat(sharedText(session))
+                .matches("Tenemos sesión el [^.]+\\. Consulte el orden del día y la carpeta en Hito: http\\S+"
+                        + client.id(session) + "\\?vote=true");
+        assertThat(sharedText(openPoint(secretary)))
+                .matches("Hay una votación abierta en la sesión\\. Lea y vote en Hito: http\\S+/rounds/"
+                        + scene.last(council).id());
     }
 
     private String sharedText(String path) {
@@ -114,11 +138,19 @@ class MeetingPackTest extends SessionFixture {
     }
 
     private void attach(String name, byte[] content) throws Exception {
-        mvc.perform(multipart(session + "/items/1/papers").file(new MockMultipartFile("file", name, null, content)).header("Authorization", "Bearer " + client.token(secretary))).andExpect(status().is2xxSuccessful());
+        mvc.perform(multipart(session + "/items/1/papers")
+                        .file(new MockMultipartFile("file", name, null, content))
+                        .header("Authorization", "Bearer " + client.token(secretary)))
+                .andExpect(status().is2xxSuccessful());
     }
 
     private PDDocument pack(UUID person) throws Exception {
-        return Loader.loadPDF(mvc.perform(get(session + "/pack.pdf").header("Authorization", "Bearer " + client.token(person))).andExpect(status().isOk()).andReturn().getResponse().getContentAsByteArray());
+        return Loader.loadPDF(
+                mvc.perform(get(session + "/pack.pdf").header("Authorization", "Bearer " + client.token(person)))
+                        .andExpect(status().isOk())
+                        .andReturn()
+                        .getResponse()
+                        .getContentAsByteArray());
     }
 
     private static String text(PDDocument pack) throws IOException {

@@ -27,198 +27,288 @@ import tools.jackson.databind.node.ObjectNode;
 /** What the minutes, their annex and their extracts say about a session that was held through the API. */
 class MinutesContentTest extends SessionFixture {
 
-private UUID substitute;
+    private UUID substitute;
 
-@BeforeEach
-void seatCouncil() {
-council = scene.council(5, Rules.secretWithSubstitutes().withWaitForAllPresent(true), List.of());
-secretary = scene.secretary(council);
-substitute = scene.person("substitute", null);
-scene.run(council.admin(), () -> councils.giveSubstitute(council.seats().get(4), substitute, calendar.today(), null));
-}
+    @BeforeEach
+    void seatCouncil() {
+        council = scene.council(5, Rules.secretWithSubstitutes().withWaitForAllPresent(true), List.of());
+        secretary = scene.secretary(council);
+        substitute = scene.person("substitute", null);
+        scene.run(
+                council.admin(),
+                () -> councils.giveSubstitute(council.seats().get(4), substitute, calendar.today(), null));
+    }
 
-@Test
-void a_full_session_fits_three_archival_pages_in_the_prescribed_order() throws Exception {
-UUID election = proposeElection();
-ObjectNode form = client.filled(secretary, council.body()).put("type", "EXTRAORDINARY").put("anyOther", true);
-session = client.convened(secretary, form);
-send(200, member(0), session + "/apologies", "{}");
-send(200, secretary, session + "/items/1/guests", "{'name':'Marta Ruiz, gerente de Telares'}");
-start("ABSENT");
-send(200, secretary, session + "/agenda/approve", "{}");
-openPoint(secretary);
-vote(Vote.APPROVE, member(1), member(2));
-vote(Vote.APPROVE_WITH_CONDITIONS, member(3), substitute);
-send(200, secretary, session + "/items/2/open", "{}");
-for (UUID voter : List.of(member(1), member(2), member(3), substitute)) {
-client.ok(voter, put("/api/rounds/" + scene.last(election).id() + "/ballot"), "{\"data\":{\"option\":\"%d\"}}".formatted(voter.equals(member(2)) ? 0 : 2));
-}
-send(200, secretary, session + "/items/3/open", "{}");
-send(200, member(3), session + "/remarks", "{'text':'Pido recibir antes los documentos'}");
-String minutes = close(secretary);
-edit(minutes, 1, "La dirección expuso los resultados de la fase.", "Enviar el cronograma");
-approveAndSign(minutes, member(1), secretary);
+    @Test
+    void a_full_session_fits_three_archival_pages_in_the_prescribed_order() throws Exception {
+        UUID election = proposeElection();
+        ObjectNode form = client.filled(secretary, council.body())
+                .put("type", "EXTRAORDINARY")
+                .put("anyOther", true);
+        session = client.convened(secretary, form);
+        send(200, member(0), session + "/apologies", "{}");
+        send(200, secretary, session + "/items/1/guests", "{'name':'Marta Ruiz, gerente de Telares'}");
+        start("ABSENT");
+        send(200, secretary, session + "/agenda/approve", "{}");
+        openPoint(secretary);
+        vote(Vote.APPROVE, member(1), member(2));
+        vote(Vote.APPROVE_WITH_CONDITIONS, member(3), substitute);
+        send(200, secretary, session + "/items/2/open", "{}");
+        for (UUID voter : List.of(member(1), member(2), member(3), substitute)) {
+            client.ok(
+                    voter,
+                    put("/api/rounds/" + scene.last(election).id() + "/ballot"),
+                    "{\"data\":{\"option\":\"%d\"}}".formatted(voter.equals(member(2)) ? 0 : 2));
+        }
+        send(200, secretary, session + "/items/3/open", "{}");
+        send(200, member(3), session + "/remarks", "{'text':'Pido recibir antes los documentos'}");
+        String minutes = close(secretary);
+        edit(minutes, 1, "La dirección expuso los resultados de la fase.", "Enviar el cronograma");
+        approveAndSign(minutes, member(1), secretary);
 
-byte[] pdf = file(secretary, minutes + "/pdf");
-assertThat(Paper.pages(pdf)).isBetween(2, 3);
-assertThat(Paper.text(pdf)).containsSubsequence("Acta núm. 1", "Sesión extraordinaria", "Fecha y hora", "Lugar", "Convocatoria",
-"Presidencia member1 (ad hoc)", "substitute Entidad 5 Suplente de member4", "Con excusa member0 (Entidad 1)", "Invitados Marta Ruiz, gerente de Telares (punto 1)",
-"estaban presentes cuatro miembros, de un total de cinco; el quórum requerido era de tres.", "Los asistentes aprobaron el siguiente orden del día:",
-"Punto 1.", "La dirección expuso", "Aprobado con dos votos a favor y dos condicionados, sujeto a",
-"De cinco miembros habilitados, cuatro estaban presentes y cuatro votaron.", "El quórum era de tres y la mayoría requerida, de tres votos.",
-"Se eligió a member2", "tres votos por member2", "y un voto en blanco.", "Condiciones y compromisos", "Firmar el convenio Condición 1", "Enviar el cronograma Compromiso 1",
-"member3 dejó la siguiente constancia", "Agotado el orden del día", "Anexos", "En constancia firman")
-.containsOnlyOnce("dos votos a favor").doesNotContain("abstención", "Votación del punto", "no adoptada");
-for (String path : List.of("/pdf", "/pdf?lang=en", "/annex.pdf", "/extracts/" + council.initiative())) { PdfUa.mustBeArchival(file(secretary, minutes + path)); }
-}
+        byte[] pdf = file(secretary, minutes + "/pdf");
+        assertThat(Paper.pages(pdf)).isBetween(2, 3);
+        assertThat(Paper.text(pdf))
+                .containsSubsequence(
+                        "Acta núm. 1",
+                        "Sesión extraordinaria",
+                        "Fecha y hora",
+                        "Lugar",
+                        "Convocatoria",
+                        "Presidencia member1 (ad hoc)",
+                        "substitute Entidad 5 Suplente de member4",
+                        "Con excusa member0 (Entidad 1)",
+                        "Invitados Marta Ruiz, gerente de Telares (punto 1)",
+                        "estaban presentes cuatro miembros, de un total de cinco; el quórum requerido era de tres.",
+                        "Los asistentes aprobaron el siguiente orden del día:",
+                        "Punto 1.",
+                        "La dirección expuso",
+                        "Aprobado con dos votos a favor y dos condicionados, sujeto a",
+                        "De cinco miembros habilitados, cuatro estaban presentes y cuatro votaron.",
+                        "El quórum era de tres y la mayoría requerida, de tres votos.",
+                        "Se eligió a member2",
+                        "tres votos por member2",
+                        "y un voto en blanco.",
+                        "Condiciones y compromisos",
+                        "Firmar el convenio Condición 1",
+                        "Enviar el cronograma Compromiso 1",
+                        "member3 dejó la siguiente constancia",
+                        "Agotado el orden del día",
+                        "Anexos",
+                        "En constancia firman")
+                .containsOnlyOnce("dos votos a favor")
+                .doesNotContain("abstención", "Votación del punto", "no adoptada");
+        for (String path : List.of("/pdf", "/pdf?lang=en", "/annex.pdf", "/extracts/" + council.initiative())) {
+            PdfUa.mustBeArchival(file(secretary, minutes + path));
+        }
+    }
 
-@Test
-void the_substitute_who_attended_and_did_not_vote_is_named() throws Exception {
-openVote();
-vote(Vote.APPROVE, member(0), member(1), member(2), member(3));
-String minutes = close(member(0));
+    @Test
+    void the_substitute_who_attended_and_did_not_vote_is_named() throws Exception {
+        openVote();
+        vote(Vote.APPROVE, member(0), member(1), member(2), member(3));
+        String minutes = close(member(0));
 
-assertThat(text(minutes)).contains("substitute (suplente de member4) estuvo presente y no votó.");
-assertThat(Paper.text(file(secretary, minutes + "/annex.pdf"))).contains("Entidad 5 substitute (suplente de member4) Sin emitir");
-}
+        assertThat(text(minutes)).contains("substitute (suplente de member4) estuvo presente y no votó.");
+        assertThat(Paper.text(file(secretary, minutes + "/annex.pdf")))
+                .contains("Entidad 5 substitute (suplente de member4) Sin emitir");
+    }
 
-@Test
-void a_recused_member_leaves_the_base_and_gets_no_extract() {
-openVote();
-scene.run(member(3), () -> councils.recuse(scene.last(council).id(), "Somos proveedores"));
-vote(Vote.APPROVE, member(0), member(1), member(2), substitute);
-String minutes = close(member(0));
-approveAndSign(minutes, member(0), secretary);
+    @Test
+    void a_recused_member_leaves_the_base_and_gets_no_extract() {
+        openVote();
+        scene.run(member(3), () -> councils.recuse(scene.last(council).id(), "Somos proveedores"));
+        vote(Vote.APPROVE, member(0), member(1), member(2), substitute);
+        String minutes = close(member(0));
+        approveAndSign(minutes, member(0), secretary);
 
-assertThat(text(minutes)).contains("member3 (Entidad 4) declaró un impedimento", "De cuatro miembros habilitados");
-client.refused(403, member(3), get(minutes + "/extracts/" + council.initiative()), null);
-}
+        assertThat(text(minutes))
+                .contains("member3 (Entidad 4) declaró un impedimento", "De cuatro miembros habilitados");
+        client.refused(403, member(3), get(minutes + "/extracts/" + council.initiative()), null);
+    }
 
-@Test
-void an_abstention_is_not_a_blank_vote() {
-openVote();
-vote(Vote.APPROVE, member(0), member(1), member(2));
-vote(Vote.ABSTAIN, member(3), substitute);
-String minutes = close(member(0));
+    @Test
+    void an_abstention_is_not_a_blank_vote() {
+        openVote();
+        vote(Vote.APPROVE, member(0), member(1), member(2));
+        vote(Vote.ABSTAIN, member(3), substitute);
+        String minutes = close(member(0));
 
-assertThat(text(minutes)).contains("Aprobado con tres votos a favor y dos abstenciones.", "Se abstuvieron member3 y substitute", "la mayoría requerida, de dos votos.").doesNotContain("blanco");
-assertThat(text(minutes + "?lang=en")).contains("Approved with three votes in favour and two abstentions.").doesNotContainIgnoringCase("blank");
-}
+        assertThat(text(minutes))
+                .contains(
+                        "Aprobado con tres votos a favor y dos abstenciones.",
+                        "Se abstuvieron member3 y substitute",
+                        "la mayoría requerida, de dos votos.")
+                .doesNotContain("blanco");
+        assertThat(text(minutes + "?lang=en"))
+                .contains("Approved with three votes in favour and two abstentions.")
+                .doesNotContainIgnoringCase("blank");
+    }
 
-@ParameterizedTest
-@CsvSource({"APPROVE, Aprobado con tres votos a favor", "RETURN, Devuelto para ajustes con tres votos por la devolución", "REJECT, Rechazado con tres votos en contra"})
-void a_proposed_condition_stays_whatever_wins(Vote majority, String decision) {
-openVote();
-vote(Vote.APPROVE_WITH_CONDITIONS, member(3));
-vote(majority, member(0), member(1), member(2));
+    @ParameterizedTest
+    @CsvSource({
+        "APPROVE, Aprobado con tres votos a favor",
+        "RETURN, Devuelto para ajustes con tres votos por la devolución",
+        "REJECT, Rechazado con tres votos en contra"
+    })
+    void a_proposed_condition_stays_whatever_wins(Vote majority, String decision) {
+        openVote();
+        vote(Vote.APPROVE_WITH_CONDITIONS, member(3));
+        vote(majority, member(0), member(1), member(2));
 
-assertThat(text(close(member(0)))).contains(decision + " y uno condicionado.", "Condición propuesta por member3 y no adoptada: Firmar el convenio.", "No se registraron condiciones ni compromisos.");
-}
+        assertThat(text(close(member(0))))
+                .contains(
+                        decision + " y uno condicionado.",
+                        "Condición propuesta por member3 y no adoptada: Firmar el convenio.",
+                        "No se registraron condiciones ni compromisos.");
+    }
 
-@Test
-void a_condition_of_a_secret_ballot_stays_without_its_author() {
-session = client.convened(secretary, council.body());
-send(200, secretary, session + "/agenda", "{'points':[{'number':1,'secret':true}]}");
-start("IN_PERSON");
-openPoint(secretary);
-vote(Vote.APPROVE_WITH_CONDITIONS, member(3));
-vote(Vote.APPROVE, member(0), member(1), member(2), substitute);
+    @Test
+    void a_condition_of_a_secret_ballot_stays_without_its_author() {
+        session = client.convened(secretary, council.body());
+        send(200, secretary, session + "/agenda", "{'points':[{'number':1,'secret':true}]}");
+        start("IN_PERSON");
+        openPoint(secretary);
+        vote(Vote.APPROVE_WITH_CONDITIONS, member(3));
+        vote(Vote.APPROVE, member(0), member(1), member(2), substitute);
 
-assertThat(text(close(member(0)))).contains("Condición propuesta en un voto secreto y no adoptada: Firmar el convenio.").doesNotContain("propuesta por", "Votaron a favor");
-}
+        assertThat(text(close(member(0))))
+                .contains("Condición propuesta en un voto secreto y no adoptada: Firmar el convenio.")
+                .doesNotContain("propuesta por", "Votaron a favor");
+    }
 
-@Test
-void a_tie_that_the_chair_broke_is_explained() {
-openVote();
-vote(Vote.APPROVE, member(0), member(1));
-vote(Vote.REJECT, member(2), member(3));
+    @Test
+    void a_tie_that_the_chair_broke_is_explained() {
+        openVote();
+        vote(Vote.APPROVE, member(0), member(1));
+        vote(Vote.REJECT, member(2), member(3));
 
-assertThat(text(close(member(0)))).contains("Aprobado con dos votos a favor y dos en contra. El voto de la presidencia dirimió el empate.");
-}
+        assertThat(text(close(member(0))))
+                .contains(
+                        "Aprobado con dos votos a favor y dos en contra. El voto de la presidencia dirimió el empate.");
+    }
 
-@Test
-void the_approval_of_the_agenda_is_stated_only_once_it_is_recorded() {
-openVote();
-send(403, member(2), session + "/agenda/approve", "{}");
-String minutes = close(member(0));
-edit(minutes, 1, "Hubo debate.", "Enviar la carta");
-assertThat(text(minutes)).contains("Sesión ordinaria", "El orden del día fue el siguiente").doesNotContain("aprobaron");
+    @Test
+    void the_approval_of_the_agenda_is_stated_only_once_it_is_recorded() {
+        openVote();
+        send(403, member(2), session + "/agenda/approve", "{}");
+        String minutes = close(member(0));
+        edit(minutes, 1, "Hubo debate.", "Enviar la carta");
+        assertThat(text(minutes))
+                .contains("Sesión ordinaria", "El orden del día fue el siguiente")
+                .doesNotContain("aprobaron");
 
-send(403, member(2), minutes + "/formalities", "{'agendaApproved':true}");
-send(422, secretary, minutes + "/formalities", "{'type':'URGENT'}");
-Answer.of(mvc, 302, post(minutes.replace("/api", "") + "/formalities").param("type", "EXTRAORDINARY").param("agendaApproved", "true").with(as.visitor(secretary)));
-assertThat(text(minutes)).contains("Sesión extraordinaria", "Los asistentes aprobaron", "Hubo debate.", "Enviar la carta");
-assertThat(page(secretary, minutes + "/draft")).contains("value=\"EXTRAORDINARY\" selected", "value=\"true\" selected");
-approveAndSign(minutes, member(0), secretary);
-send(409, secretary, minutes + "/formalities", "{'agendaApproved':false}");
-}
+        send(403, member(2), minutes + "/formalities", "{'agendaApproved':true}");
+        send(422, secretary, minutes + "/formalities", "{'type':'URGENT'}");
+        Answer.of(
+                mvc,
+                302,
+                post(minutes.replace("/api", "") + "/formalities")
+                        .param("type", "EXTRAORDINARY")
+                        .param("agendaApproved", "true")
+                        .with(as.visitor(secretary)));
+        assertThat(text(minutes))
+                .contains("Sesión extraordinaria", "Los asistentes aprobaron", "Hubo debate.", "Enviar la carta");
+        assertThat(page(secretary, minutes + "/draft"))
+                .contains("value=\"EXTRAORDINARY\" selected", "value=\"true\" selected");
+        approveAndSign(minutes, member(0), secretary);
+        send(409, secretary, minutes + "/formalities", "{'agendaApproved':false}");
+    }
 
-@Test
-void formalities_that_were_changed_in_the_database_raise_an_alarm() {
-session = client.convened(secretary, council.body());
-String update = "UPDATE council_session SET type = ?, agenda_approved = ? WHERE id = ?";
-try {
-jdbc.sql(update).params("EXTRAORDINARY", true, client.id(session)).update();
-assertThat(differences()).hasSize(2);
-} finally {
-jdbc.sql(update).params("ORDINARY", null, client.id(session)).update();
-}
-assertThat(differences()).isEmpty();
-}
+    @Test
+    void formalities_that_were_changed_in_the_database_raise_an_alarm() {
+        session = client.convened(secretary, council.body());
+        String update = "UPDATE council_session SET type = ?, agenda_approved = ? WHERE id = ?";
+        try {
+            jdbc.sql(update).params("EXTRAORDINARY", true, client.id(session)).update();
+            assertThat(differences()).hasSize(2);
+        } finally {
+            jdbc.sql(update).params("ORDINARY", null, client.id(session)).update();
+        }
+        assertThat(differences()).isEmpty();
+    }
 
-@Test
-void a_team_reads_only_the_signed_extract_about_its_initiative() throws Exception {
-proposeElection();
-openVote();
-vote(Vote.APPROVE_WITH_CONDITIONS, member(0), member(1), member(2));
-String minutes = close(member(0));
-edit(minutes, 1, "Debate propio.", "Tarea propia");
-edit(minutes, 2, "Debate ajeno.", "Tarea ajena");
-String extract = minutes + "/extracts/" + council.initiative();
-client.refused(404, council.director(), get(extract), null);
-approveAndSign(minutes, member(0), secretary);
+    @Test
+    void a_team_reads_only_the_signed_extract_about_its_initiative() throws Exception {
+        proposeElection();
+        openVote();
+        vote(Vote.APPROVE_WITH_CONDITIONS, member(0), member(1), member(2));
+        String minutes = close(member(0));
+        edit(minutes, 1, "Debate propio.", "Tarea propia");
+        edit(minutes, 2, "Debate ajeno.", "Tarea ajena");
+        String extract = minutes + "/extracts/" + council.initiative();
+        client.refused(404, council.director(), get(extract), null);
+        approveAndSign(minutes, member(0), secretary);
 
-assertThat(Paper.text(file(council.director(), extract))).contains("Extracto", "Verificación del quórum", "Debate propio.", "Firmar el convenio", "Tarea propia").doesNotContain("ajen", "Elección");
-assertThat(page(council.director(), "/rounds/" + scene.last(council).id())).contains(extract.replace("/api", ""));
-client.refused(404, council.director(), get(minutes + "/pdf"), null);
-client.refused(404, council.director(), get(minutes + "/annex.pdf"), null);
-Before other = scene.council(3);
-client.refused(404, other.director(), get(extract), null);
-client.refused(404, other.director(), get(minutes + "/extracts/" + other.initiative()), null);
-}
+        assertThat(Paper.text(file(council.director(), extract)))
+                .contains("Extracto", "Verificación del quórum", "Debate propio.", "Firmar el convenio", "Tarea propia")
+                .doesNotContain("ajen", "Elección");
+        assertThat(page(council.director(), "/rounds/" + scene.last(council).id()))
+                .contains(extract.replace("/api", ""));
+        client.refused(404, council.director(), get(minutes + "/pdf"), null);
+        client.refused(404, council.director(), get(minutes + "/annex.pdf"), null);
+        Before other = scene.council(3);
+        client.refused(404, other.director(), get(extract), null);
+        client.refused(404, other.director(), get(minutes + "/extracts/" + other.initiative()), null);
+    }
 
-private UUID proposeElection() {
-clock.advance(Duration.ofMinutes(1));
-String question = """
+    private UUID proposeElection() {
+        clock.advance(Duration.ofMinutes(1));
+        String question =
+                """
                 {'data':{'title':'Elección de la presidencia','text':'Elegir a quien presidirá el Consejo.','about':'CHAIR',
                  'candidates':['%s','%s'],'from':'%s','by':'MOST_VOTES','tie':'NOBODY','way':'SESSION','ballot':'OPEN'}}
-                """.formatted(council.seats().get(1), council.seats().get(2), calendar.today().plusDays(30));
-return UUID.fromString(JsonPath.read(send(201, secretary, "/api/bodies/" + council.body() + "/choices", question), "$.item"));
-}
+                """
+                        .formatted(
+                                council.seats().get(1),
+                                council.seats().get(2),
+                                calendar.today().plusDays(30));
+        return UUID.fromString(
+                JsonPath.read(send(201, secretary, "/api/bodies/" + council.body() + "/choices", question), "$.item"));
+    }
 
-private void openVote() {
-session = client.convened(secretary, council.body());
-start("IN_PERSON");
-openPoint(secretary);
-}
+    private void openVote() {
+        session = client.convened(secretary, council.body());
+        start("IN_PERSON");
+        openPoint(secretary);
+    }
 
-private void start(String chair) {
-clock.moveTo(client.planned(session, secretary));
-send(200, secretary, session + "/attendance", Stream.of(chair, "IN_PERSON", "IN_PERSON", "REMOTE", "SUBSTITUTE").map("{'mode':'%s'}"::formatted).collect(Collectors.joining(",", "{'data':{'seats':[", "]}}")));
-}
+    private void start(String chair) {
+        clock.moveTo(client.planned(session, secretary));
+        send(
+                200,
+                secretary,
+                session + "/attendance",
+                Stream.of(chair, "IN_PERSON", "IN_PERSON", "REMOTE", "SUBSTITUTE")
+                        .map("{'mode':'%s'}"::formatted)
+                        .collect(Collectors.joining(",", "{'data':{'seats':[", "]}}")));
+    }
 
-private void vote(Vote vote, UUID... voters) {
-for (UUID voter : voters) { scene.run(voter, () -> scene.cast(scene.last(council).id(), vote)); }
-}
+    private void vote(Vote vote, UUID... voters) {
+        for (UUID voter : voters) {
+            scene.run(voter, () -> scene.cast(scene.last(council).id(), vote));
+        }
+    }
 
-private void edit(String minutes, int point, String discussion, String task) {
-String title = JsonPath.read(text(minutes + "/draft"), "$.points[" + (point - 1) + "].title");
-send(200, secretary, minutes + "/points/" + point, "{'data':{'title':'%s','discussed':'%s','tasks':[{'text':'%s','name':'Marta Ruiz','until':'%s'}]}}".formatted(title, discussion, task, calendar.today().plusDays(20)));
-}
+    private void edit(String minutes, int point, String discussion, String task) {
+        String title = JsonPath.read(text(minutes + "/draft"), "$.points[" + (point - 1) + "].title");
+        send(
+                200,
+                secretary,
+                minutes + "/points/" + point,
+                "{'data':{'title':'%s','discussed':'%s','tasks':[{'text':'%s','name':'Marta Ruiz','until':'%s'}]}}"
+                        .formatted(title, discussion, task, calendar.today().plusDays(20)));
+    }
 
-private String text(String path) { return client.text(secretary, get(path)); }
+    private String text(String path) {
+        return client.text(secretary, get(path));
+    }
 
-private byte[] file(UUID person, String apiPath) throws Exception {
-return mvc.perform(get(apiPath.replace("/api", "")).with(as.visitor(person))).andExpect(status().isOk()).andReturn().getResponse().getContentAsByteArray();
-}
+    private byte[] file(UUID person, String apiPath) throws Exception {
+        return mvc.perform(get(apiPath.replace("/api", "")).with(as.visitor(person)))
+                .andExpect(status().isOk())
+                .andReturn()
+                .getResponse()
+                .getContentAsByteArray();
+    }
 }

@@ -36,16 +36,35 @@ abstract class SessionFixture {
 
     private static final String PASSWORD = "correct horse battery";
 
-    @Autowired CouncilScene scene;
-    @Autowired SessionClient client;
-    @Autowired CouncilCommands councils;
-    @Autowired CommunityCalendar calendar;
-    @Autowired MovableClock clock;
-    @Autowired RecordCheck records;
-    @Autowired People people;
-    @Autowired JdbcClient jdbc;
-    @Autowired MockMvc mvc;
-    @Autowired As as;
+    @Autowired
+    CouncilScene scene;
+
+    @Autowired
+    SessionClient client;
+
+    @Autowired
+    CouncilCommands councils;
+
+    @Autowired
+    CommunityCalendar calendar;
+
+    @Autowired
+    MovableClock clock;
+
+    @Autowired
+    RecordCheck records;
+
+    @Autowired
+    People people;
+
+    @Autowired
+    JdbcClient jdbc;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
 
     Before council;
     UUID secretary;
@@ -89,13 +108,17 @@ abstract class SessionFixture {
     String close(UUID by) {
         send(200, by, session + "/close", "{}");
         return "/api/minutes/"
-                + jdbc.sql("SELECT id FROM council_minutes WHERE session = ?").param(client.id(session)).query(UUID.class).single();
+                + jdbc.sql("SELECT id FROM council_minutes WHERE session = ?")
+                        .param(client.id(session))
+                        .query(UUID.class)
+                        .single();
     }
 
     void approveAndSign(String minutes, UUID chair, UUID second) {
         send(200, chair, minutes + "/approve", "{}");
         sign(200, chair, minutes);
-        assertThat(JsonPath.<String>read(sign(200, second, minutes), "$.status")).isEqualTo("SIGNED");
+        assertThat(JsonPath.<String>read(sign(200, second, minutes), "$.status"))
+                .isEqualTo("SIGNED");
         assertThat(differences()).isEmpty();
     }
 
@@ -128,6 +151,8 @@ abstract class SessionFixture {
 
     List<Difference> differences() {
         Set<String> streams = Set.of("body:" + council.body(), "initiative:" + council.initiative());
-        return records.compare().stream().filter(it -> streams.contains(it.stream())).toList();
+        return records.compare().stream()
+                .filter(it -> streams.contains(it.stream()))
+                .toList();
     }
 }

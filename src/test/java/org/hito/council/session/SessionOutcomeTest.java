@@ -118,7 +118,8 @@ class SessionOutcomeTest {
                         .get(0);
         assertThat(client.ok(secretary, get(minutes), null))
                 .contains("Aprobado con tres votos a favor.")
-.contains("De cinco miembros habilitados, tres estaban presentes y tres votaron. El quórum era de tres");
+                .contains(
+                        "De cinco miembros habilitados, tres estaban presentes y tres votaron. El quórum era de tres");
     }
 
     @Test

@@ -2,11 +2,11 @@ package org.hito.council.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.hito.council.rule.Rules;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.RulePack;
+import org.hito.council.rule.Rules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,7 +25,8 @@ class SessionRollTest extends SessionFixture {
         attend(secretary, "0", "1", "2");
         send(200, secretary, session + "/items/1/show-of-hands", "{'data':{'everybody':'APPROVE'}}");
         assertThat(scene.last(council).roll().get(2).voter()).isEqualTo(successor);
-        assertThat(read("$.attendance[2].stays[*].who.person")).isEqualTo(List.of(username(member(2)), username(successor)));
+        assertThat(read("$.attendance[2].stays[*].who.person"))
+                .isEqualTo(List.of(username(member(2)), username(successor)));
         approveAndSign(close(secretary), council.chair(), secretary);
     }
 
@@ -52,7 +53,11 @@ class SessionRollTest extends SessionFixture {
         UUID seat = council.seats().get(0);
         scene.run(council.admin(), () -> councils.giveSubstitute(seat, substitute, calendar.today(), null));
         clock.moveTo(planned);
-        send(200, secretary, session + "/attendance", client.attendance(5, "1", "2", "3").replaceFirst("ABSENT", "SUBSTITUTE"));
+        send(
+                200,
+                secretary,
+                session + "/attendance",
+                client.attendance(5, "1", "2", "3").replaceFirst("ABSENT", "SUBSTITUTE"));
         openPoint(substitute);
 
         scene.run(council.admin(), () -> councils.endSubstitute(seat));
@@ -121,16 +126,22 @@ class SessionRollTest extends SessionFixture {
         return successor;
     }
 
-@Test
-void the_minutes_name_the_substitute_who_attended_for_a_recused_holder() {
-convene(Rules.withSubstitutes());
-UUID substitute = scene.person("Elena", null);
-scene.run(council.admin(), () -> councils.giveSubstitute(council.seats().get(1), substitute, calendar.today(), null));
-clock.moveTo(planned);
-send(200, secretary, session + "/attendance", client.attendance(5, "0", "2", "3", "4").replace("ABSENT", "SUBSTITUTE"));
-send(200, member(1), openPoint(secretary) + "/recusals", "{}");
-send(200, council.chair(), session + "/items/1/count", "{}");
+    @Test
+    void the_minutes_name_the_substitute_who_attended_for_a_recused_holder() {
+        convene(Rules.withSubstitutes());
+        UUID substitute = scene.person("Elena", null);
+        scene.run(
+                council.admin(),
+                () -> councils.giveSubstitute(council.seats().get(1), substitute, calendar.today(), null));
+        clock.moveTo(planned);
+        send(
+                200,
+                secretary,
+                session + "/attendance",
+                client.attendance(5, "0", "2", "3", "4").replace("ABSENT", "SUBSTITUTE"));
+        send(200, member(1), openPoint(secretary) + "/recusals", "{}");
+        send(200, council.chair(), session + "/items/1/count", "{}");
 
-assertThat(page(secretary, close(secretary))).contains("Su suplente, Elena, asistió y tampoco participó");
-}
+        assertThat(page(secretary, close(secretary))).contains("Su suplente, Elena, asistió y tampoco participó");
+    }
 }

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
-import org.hito.testing.Answer;
 import com.jayway.jsonpath.JsonPath;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import org.hito.council.rule.CouncilRule;
+import org.hito.testing.Answer;
 import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.junit.jupiter.api.Test;
@@ -17,17 +17,21 @@ import org.springframework.beans.factory.annotation.Autowired;
 
 class SessionTimeAndPlaceTest extends SessionFixture {
 
-    @Autowired List<AwaitedActs> awaited;
+    @Autowired
+    List<AwaitedActs> awaited;
 
     @Test
     void a_session_with_absentees_starts_at_most_half_an_hour_early() throws Exception {
         convene(CouncilRule.SIMPLE);
         clock.moveTo(planned.minus(Duration.ofMinutes(30)).minusSeconds(1));
         String three = client.attendance(5, "0", "1", "2");
-        List<String> tasks = JsonPath.read(client.text(secretary, get("/api/tasks")), "$.items[?(@.definition == 'record-attendance')].id");
+        List<String> tasks = JsonPath.read(
+                client.text(secretary, get("/api/tasks")), "$.items[?(@.definition == 'record-attendance')].id");
 
-        assertThat(client.refused(409, secretary, post(session + "/attendance"), three)).contains("media hora");
-        assertThat(client.refused(409, secretary, post("/api/tasks/" + tasks.get(0) + "/complete"), three)).contains("media hora");
+        assertThat(client.refused(409, secretary, post(session + "/attendance"), three))
+                .contains("media hora");
+        assertThat(client.refused(409, secretary, post("/api/tasks/" + tasks.get(0) + "/complete"), three))
+                .contains("media hora");
         var fromPage = post(session.replace("/api", "") + "/attendance")
                 .with(as.visitor(secretary))
                 .param("seat-" + council.seats().get(0), "IN_PERSON");
@@ -75,7 +79,12 @@ class SessionTimeAndPlaceTest extends SessionFixture {
     void date_and_venue_change_together() {
         convene(CouncilRule.SIMPLE);
 
-        send(200, secretary, session + "/move", "{'place':'Sala 9','date':'%s'}".formatted(calendar.dayOf(planned).plusDays(7)));
+        send(
+                200,
+                secretary,
+                session + "/move",
+                "{'place':'Sala 9','date':'%s'}"
+                        .formatted(calendar.dayOf(planned).plusDays(7)));
 
         assertThat(read("$.place")).isEqualTo("Sala 9");
         assertThat(client.planned(session, secretary)).isEqualTo(planned.plus(Duration.ofDays(7)));
@@ -91,7 +100,8 @@ class SessionTimeAndPlaceTest extends SessionFixture {
         assertThat(page(council.chair(), "/")).contains("Envíe una nueva convocatoria", "puede celebrarse desde el");
 
         String earliest = reminders().get(0).args().get("earliest");
-        client.convened(council.chair(), client.filled(council.chair(), council.body()).put("date", earliest));
+        client.convened(
+                council.chair(), client.filled(council.chair(), council.body()).put("date", earliest));
 
         assertThat(reminders()).isEmpty();
     }
@@ -103,15 +113,20 @@ class SessionTimeAndPlaceTest extends SessionFixture {
                 .toList());
     }
 
-@Test
-void the_page_keeps_the_attendance_of_a_refused_early_start() {
-convene(CouncilRule.SIMPLE);
-String path = session.replace("/api", "");
-var visitor = as.visitor(secretary);
+    @Test
+    void the_page_keeps_the_attendance_of_a_refused_early_start() {
+        convene(CouncilRule.SIMPLE);
+        String path = session.replace("/api", "");
+        var visitor = as.visitor(secretary);
 
-Answer.of(mvc, 302, post(path + "/attendance").with(visitor).param("seat-" + council.seats().get(0), "REMOTE"));
+        Answer.of(
+                mvc,
+                302,
+                post(path + "/attendance")
+                        .with(visitor)
+                        .param("seat-" + council.seats().get(0), "REMOTE"));
 
-assertThat(Answer.of(mvc, 200, get(path).with(visitor))).contains("is-bad", "value=\"REMOTE\" selected");
-assertThat(read("$.status")).isEqualTo("CONVENED");
-}
+        assertThat(Answer.of(mvc, 200, get(path).with(visitor))).contains("is-bad", "value=\"REMOTE\" selected");
+        assertThat(read("$.status")).isEqualTo("CONVENED");
+    }
 }

@@ -39,7 +39,6 @@ import org.hito.organisation.funding.WithdrawContribution;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.testing.Community;
 import org.hito.testing.CouncilCommands;
@@ -79,8 +78,6 @@ class RunDrillTest {
 
     @Autowired
     JdbcClient jdbc;
-
-    
 
     @Autowired
     CommunityCalendar calendar;

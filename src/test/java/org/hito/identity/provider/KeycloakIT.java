@@ -3,10 +3,6 @@ package org.hito.identity.provider;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
-import java.util.UUID;
-import java.time.Instant;
-import org.hito.council.session.SessionClient;
-import org.hito.council.minutes.MinutesScene;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.net.http.HttpClient;
@@ -14,8 +10,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import org.hito.council.minutes.MinutesScene;
+import org.hito.council.session.SessionClient;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
@@ -65,11 +65,14 @@ class KeycloakIT {
     @Autowired
     JdbcTemplate jdbc;
 
-@Autowired MinutesScene minutes;
+    @Autowired
+    MinutesScene minutes;
 
-@Autowired SessionClient api;
+    @Autowired
+    SessionClient api;
 
-@Autowired ProviderChecks checks;
+    @Autowired
+    ProviderChecks checks;
 
     @DynamicPropertySource
     static void start(DynamicPropertyRegistry settings) throws Exception {
@@ -214,40 +217,47 @@ class KeycloakIT {
     }
 
     @Test
-void somebodyWithoutAPasswordSignsMinutesAfterAFreshSignIn() throws Exception {
-Map<String, String> credentials = Map.of("username", "marta", "password", "cuatro hitos");
-TwoServersBrowser browser = new TwoServersBrowser(port);
-browser.open("/sign-in").follow("Ingresar con Keycloak").send(AT_KEYCLOAK, credentials);
-UUID marta = people.findByUsername("marta").orElseThrow().id();
-String page = minutes.awaitingSignatureOf(marta);
-String other = minutes.awaitingSignatureOf(marta);
-api.refused(409, marta, post("/api" + page + "/signatures"), "{\"password\":\"x\",\"statement\":\"Firmo\"}");
+    void somebodyWithoutAPasswordSignsMinutesAfterAFreshSignIn() throws Exception {
+        Map<String, String> credentials = Map.of("username", "marta", "password", "cuatro hitos");
+        TwoServersBrowser browser = new TwoServersBrowser(port);
+        browser.open("/sign-in").follow("Ingresar con Keycloak").send(AT_KEYCLOAK, credentials);
+        UUID marta = people.findByUsername("marta").orElseThrow().id();
+        String page = minutes.awaitingSignatureOf(marta);
+        String other = minutes.awaitingSignatureOf(marta);
+        api.refused(409, marta, post("/api" + page + "/signatures"), "{\"password\":\"x\",\"statement\":\"Firmo\"}");
 
-assertThat(browser.open(page).follow("Confirmar con Keycloak").path()).as("Keycloak asks again although its session is open").startsWith("/realms/camara");
-assertThat(browser.send(AT_KEYCLOAK, credentials).path()).isEqualTo(page);
-assertThat(browser.open(other).text()).contains("Confirme su identidad para firmar");
-browser.open(page).send("/signatures", Map.of("statement", "Firmo"));
+        assertThat(browser.open(page).follow("Confirmar con Keycloak").path())
+                .as("Keycloak asks again although its session is open")
+                .startsWith("/realms/camara");
+        assertThat(browser.send(AT_KEYCLOAK, credentials).path()).isEqualTo(page);
+        assertThat(browser.open(other).text()).contains("Confirme su identidad para firmar");
+        browser.open(page).send("/signatures", Map.of("statement", "Firmo"));
 
-assertThat(browser.text()).contains("Su firma quedó registrada", "nuevo ingreso en Keycloak");
-assertThat(jdbc.queryForList("SELECT event FROM audit_entry WHERE actor = ?", String.class, marta)).contains("council.minutes-signed").doesNotContain("council.minutes-signature-refused");
-}
+        assertThat(browser.text()).contains("Su firma quedó registrada", "nuevo ingreso en Keycloak");
+        assertThat(jdbc.queryForList("SELECT event FROM audit_entry WHERE actor = ?", String.class, marta))
+                .contains("council.minutes-signed")
+                .doesNotContain("council.minutes-signature-refused");
+    }
 
-@Test
-void onlyARecentSignInWithTheLinkedAccountProvesAnIdentity() {
-UUID person = testPeople.add("keycloak-signer").id();
-Instant now = Instant.parse("2027-03-12T20:00:00Z");
-ProvenAccount fresh = signer(Map.of("iat", now, "auth_time", now.minusSeconds(5)));
-arrivals.join(person, fresh);
+    @Test
+    void onlyARecentSignInWithTheLinkedAccountProvesAnIdentity() {
+        UUID person = testPeople.add("keycloak-signer").id();
+        Instant now = Instant.parse("2027-03-12T20:00:00Z");
+        ProvenAccount fresh = signer(Map.of("iat", now, "auth_time", now.minusSeconds(5)));
+        arrivals.join(person, fresh);
 
-assertThat(checks.problem(person, fresh)).isEmpty();
-assertThat(checks.problem(UUID.randomUUID(), fresh)).contains("identity.check.other-account");
-assertThat(checks.problem(person, signer(Map.of("iat", now)))).contains("identity.check.not-fresh");
-assertThat(checks.problem(person, signer(Map.of("iat", now, "auth_time", now.minusSeconds(301))))).contains("identity.check.not-fresh");
-}
+        assertThat(checks.problem(person, fresh)).isEmpty();
+        assertThat(checks.problem(UUID.randomUUID(), fresh)).contains("identity.check.other-account");
+        assertThat(checks.problem(person, signer(Map.of("iat", now)))).contains("identity.check.not-fresh");
+        assertThat(checks.problem(person, signer(Map.of("iat", now, "auth_time", now.minusSeconds(301)))))
+                .contains("identity.check.not-fresh");
+    }
 
-private static ProvenAccount signer(Map<String, Object> claims) { return new ProvenAccount("keycloak", keycloak.issuer(), "signer", claims); }
+    private static ProvenAccount signer(Map<String, Object> claims) {
+        return new ProvenAccount("keycloak", keycloak.issuer(), "signer", claims);
+    }
 
-private List<String> trailOf(PersonView person) {
+    private List<String> trailOf(PersonView person) {
         return jdbc.queryForList(
                 """
                 SELECT e.event FROM audit_entry e JOIN audit_value v USING (stream, seq)

@@ -107,7 +107,8 @@ class PeopleTest {
         mvc.perform(get(path)).andExpect(status().isOk()).andExpect(content().string(containsString("Ana Nueva")));
         mvc.perform(post("/new-password").with(csrf()).param("token", token).param("password", "corta"))
                 .andExpect(status().isUnprocessableContent());
-        mvc.perform(post("/new-password").with(csrf()).param("token", token).param("password", PASSWORD)).andExpect(redirectedUrl("/"));
+        mvc.perform(post("/new-password").with(csrf()).param("token", token).param("password", PASSWORD))
+                .andExpect(redirectedUrl("/"));
         mvc.perform(get(path)).andExpect(status().isNotFound());
         mvc.perform(post("/api/tokens").headers(basic("nueva", PASSWORD))).andExpect(status().isCreated());
     }

@@ -43,7 +43,13 @@ class PackDownload {
 
     @GetMapping("/api/sessions/{id}/pack.pdf")
     @ExpensiveExport
-    @ApiResponse(responseCode = "200", description = "OK", content = @Content(mediaType = MediaType.APPLICATION_PDF_VALUE, schema = @Schema(type = "string", format = "byte")))
+    @ApiResponse(
+            responseCode = "200",
+            description = "OK",
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_PDF_VALUE,
+                            schema = @Schema(type = "string", format = "byte")))
     void meetingPack(@PathVariable String id, HttpServletResponse response) throws IOException {
         send(access.visible(Ids.of(id)), response);
     }
@@ -51,11 +57,19 @@ class PackDownload {
     /** A browser that opens a large pack goes to the progress page, which comes back with {@code direct}. */
     @GetMapping("/sessions/{id}/pack.pdf")
     @ExpensiveExport
-    void open(@PathVariable String id, @RequestParam(defaultValue = "false") boolean direct, HttpServletRequest request, HttpServletResponse response) throws IOException {
+    void open(
+            @PathVariable String id,
+            @RequestParam(defaultValue = "false") boolean direct,
+            HttpServletRequest request,
+            HttpServletResponse response)
+            throws IOException {
         Session session = access.visible(Ids.of(id));
-        boolean navigates = String.valueOf(request.getHeader(HttpHeaders.ACCEPT)).contains(MediaType.TEXT_HTML_VALUE);
+        boolean navigates =
+                String.valueOf(request.getHeader(HttpHeaders.ACCEPT)).contains(MediaType.TEXT_HTML_VALUE);
         if (navigates && !direct && pack.isLarge(session)) {
-            response.setHeader(HttpHeaders.LOCATION, request.getContextPath() + "/sessions/" + session.id() + "/pack?download=true");
+            response.setHeader(
+                    HttpHeaders.LOCATION,
+                    request.getContextPath() + "/sessions/" + session.id() + "/pack?download=true");
             response.setStatus(HttpServletResponse.SC_SEE_OTHER);
         } else {
             send(session, response);
@@ -67,7 +81,12 @@ class PackDownload {
         pack.write(session, pdf -> {
             response.setContentType(MediaType.APPLICATION_PDF_VALUE);
             response.setContentLengthLong(Files.size(pdf));
-            response.setHeader(HttpHeaders.CONTENT_DISPOSITION, ContentDisposition.attachment().filename(name, StandardCharsets.UTF_8).build().toString());
+            response.setHeader(
+                    HttpHeaders.CONTENT_DISPOSITION,
+                    ContentDisposition.attachment()
+                            .filename(name, StandardCharsets.UTF_8)
+                            .build()
+                            .toString());
             Files.copy(pdf, response.getOutputStream());
         });
     }

@@ -27,11 +27,18 @@ class PackProgressPage {
     }
 
     @GetMapping("/sessions/{id}/pack")
-    String show(@PathVariable String id, @RequestParam(defaultValue = "false") boolean download, HttpServletRequest request, HttpServletResponse response, Model model) {
+    String show(
+            @PathVariable String id,
+            @RequestParam(defaultValue = "false") boolean download,
+            HttpServletRequest request,
+            HttpServletResponse response,
+            Model model) {
         Session session = access.visible(Ids.of(id));
         if (download) {
             progress.set(session, 0);
-            response.setHeader("Refresh", "0; url=" + request.getContextPath() + "/sessions/" + session.id() + "/pack.pdf?direct=true");
+            response.setHeader(
+                    "Refresh",
+                    "0; url=" + request.getContextPath() + "/sessions/" + session.id() + "/pack.pdf?direct=true");
         }
         model.addAttribute("sessionId", session.id());
         model.addAttribute("percent", progress.percent(session));

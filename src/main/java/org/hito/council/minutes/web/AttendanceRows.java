@@ -26,15 +26,20 @@ class AttendanceRows {
 
     /** One period of attendance or, without a {@code stay} number, a seat for which nobody came. */
     record Row(
-            UUID seat, @Nullable Integer stay, String name, String institution, List<AttendanceMode> modes,
-            AttendanceMode mode, @Nullable LocalTime arrived, @Nullable LocalTime left) {}
+            UUID seat,
+            @Nullable Integer stay,
+            String name,
+            String institution,
+            List<AttendanceMode> modes,
+            AttendanceMode mode,
+            @Nullable LocalTime arrived,
+            @Nullable LocalTime left) {}
 
-    
     private final People people;
     private final CommunityCalendar calendar;
 
-    AttendanceRows( People people, CommunityCalendar calendar) {
-        
+    AttendanceRows(People people, CommunityCalendar calendar) {
+
         this.people = people;
         this.calendar = calendar;
     }
@@ -42,29 +47,49 @@ class AttendanceRows {
     List<Row> of(Session session) {
         List<SessionSeat> seats = session.seats();
         Map<UUID, PersonView> names = people.all(seats.stream()
-                .flatMap(it -> Stream.concat(Stream.ofNullable(it.holder()), it.sat().stream().map(Stay::person)))
+                .flatMap(it -> Stream.concat(
+                        Stream.ofNullable(it.holder()), it.sat().stream().map(Stay::person)))
                 .collect(Collectors.toSet()));
         return seats.stream().flatMap(it -> rows(it, names)).toList();
     }
 
     private Stream<Row> rows(SessionSeat seat, Map<UUID, PersonView> names) {
         List<Stay> stays = seat.sat();
-        boolean substitute = seat.substitute() != null || stays.stream().anyMatch(it -> it.mode() == AttendanceMode.SUBSTITUTE);
+        boolean substitute =
+                seat.substitute() != null || stays.stream().anyMatch(it -> it.mode() == AttendanceMode.SUBSTITUTE);
         List<AttendanceMode> modes = Stream.of(AttendanceMode.values())
                 .filter(it -> substitute || it != AttendanceMode.SUBSTITUTE)
                 .toList();
         if (stays.isEmpty()) {
             return Stream.ofNullable(seat.holder())
-                    .map(it -> new Row(seat.seat(), null, name(it, names), seat.institution(), modes, AttendanceMode.ABSENT, null, null));
+                    .map(it -> new Row(
+                            seat.seat(),
+                            null,
+                            name(it, names),
+                            seat.institution(),
+                            modes,
+                            AttendanceMode.ABSENT,
+                            null,
+                            null));
         }
         return IntStream.range(0, stays.size()).mapToObj(i -> {
             Stay stay = stays.get(i);
-            return new Row(seat.seat(), i + 1, name(stay.person(), names), seat.institution(), modes, stay.mode(), time(stay.from()), time(stay.until()));
+            return new Row(
+                    seat.seat(),
+                    i + 1,
+                    name(stay.person(), names),
+                    seat.institution(),
+                    modes,
+                    stay.mode(),
+                    time(stay.from()),
+                    time(stay.until()));
         });
     }
 
     private static String name(UUID person, Map<UUID, PersonView> names) {
-        return Optional.ofNullable(names.get(person)).map(PersonView::displayName).orElse("");
+        return Optional.ofNullable(names.get(person))
+                .map(PersonView::displayName)
+                .orElse("");
     }
 
     private @Nullable LocalTime time(@Nullable Instant at) {

@@ -41,15 +41,23 @@ class DraftPages {
     private final Commands commands;
     private final MessageSource messages;
     private final AttendanceRows attendance;
-private final SessionRecords sessions;
+    private final SessionRecords sessions;
 
-    DraftPages(MinutesList list, MinutesReading reading, DraftViews views, Commands commands, MessageSource messages, AttendanceRows attendance, SessionRecords sessions) {
+    DraftPages(
+            MinutesList list,
+            MinutesReading reading,
+            DraftViews views,
+            Commands commands,
+            MessageSource messages,
+            AttendanceRows attendance,
+            SessionRecords sessions) {
         this.list = list;
         this.reading = reading;
         this.views = views;
         this.commands = commands;
         this.messages = messages;
-        this.attendance = attendance; this.sessions = sessions;
+        this.attendance = attendance;
+        this.sessions = sessions;
     }
 
     @GetMapping("/draft")
@@ -62,8 +70,8 @@ private final SessionRecords sessions;
         model.addAttribute("draft", draft);
         if (minutes.session() != null && draft.may("word")) {
             Session session = sessions.of(minutes.session());
-model.addAttribute("attendance", attendance.of(session));
-model.addAttribute("formalities", session.formalities());
+            model.addAttribute("attendance", attendance.of(session));
+            model.addAttribute("formalities", session.formalities());
         }
         return "council/draft";
     }

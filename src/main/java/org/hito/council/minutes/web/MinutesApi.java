@@ -32,14 +32,21 @@ class MinutesApi {
     private final MinutesList list;
     private final MinutesViews views;
     private final MinutesPaper paper;
-private final MinutesExtracts extracts;
+    private final MinutesExtracts extracts;
     private final MinutesReading reading;
     private final WrittenVotes votes;
 
-    MinutesApi(MinutesList list, MinutesViews views, MinutesPaper paper, MinutesExtracts extracts, MinutesReading reading, WrittenVotes votes) {
+    MinutesApi(
+            MinutesList list,
+            MinutesViews views,
+            MinutesPaper paper,
+            MinutesExtracts extracts,
+            MinutesReading reading,
+            WrittenVotes votes) {
         this.list = list;
         this.views = views;
-        this.paper = paper; this.extracts = extracts;
+        this.paper = paper;
+        this.extracts = extracts;
         this.reading = reading;
         this.votes = votes;
     }
@@ -87,22 +94,22 @@ private final MinutesExtracts extracts;
         Minutes minutes = list.visible(Ids.of(id));
         reading.read(minutes.id());
         return MinutesDownload.of(paper.file(minutes, MinutesViews.language()));
-}
+    }
 
-@GetMapping(value = "/{id}/annex.pdf", produces = "application/pdf")
-@Operation(summary = "Download the voting log that is annexed to minutes")
-ResponseEntity<byte[]> annex(@PathVariable String id) {
-Minutes minutes = list.visible(Ids.of(id));
-reading.read(minutes.id());
-return MinutesDownload.of(paper.annex(minutes, MinutesViews.language()));
-}
+    @GetMapping(value = "/{id}/annex.pdf", produces = "application/pdf")
+    @Operation(summary = "Download the voting log that is annexed to minutes")
+    ResponseEntity<byte[]> annex(@PathVariable String id) {
+        Minutes minutes = list.visible(Ids.of(id));
+        reading.read(minutes.id());
+        return MinutesDownload.of(paper.annex(minutes, MinutesViews.language()));
+    }
 
-@TodayOnly
-@GetMapping(value = "/{id}/extracts/{initiative}", produces = "application/pdf")
-@Operation(summary = "Download the parts of signed minutes that concern an initiative")
-ResponseEntity<byte[]> extract(@PathVariable String id, @PathVariable String initiative) {
-MinutesFile file = extracts.read(Ids.of(id), Ids.of(initiative), MinutesViews.language());
-reading.read(Ids.of(id));
-return MinutesDownload.of(file);
-}
+    @TodayOnly
+    @GetMapping(value = "/{id}/extracts/{initiative}", produces = "application/pdf")
+    @Operation(summary = "Download the parts of signed minutes that concern an initiative")
+    ResponseEntity<byte[]> extract(@PathVariable String id, @PathVariable String initiative) {
+        MinutesFile file = extracts.read(Ids.of(id), Ids.of(initiative), MinutesViews.language());
+        reading.read(Ids.of(id));
+        return MinutesDownload.of(file);
+    }
 }

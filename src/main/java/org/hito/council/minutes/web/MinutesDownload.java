@@ -1,7 +1,6 @@
 package org.hito.council.minutes.web;
 
 import java.nio.charset.StandardCharsets;
-import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesFile;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;

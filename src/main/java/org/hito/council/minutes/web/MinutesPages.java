@@ -1,8 +1,5 @@
 package org.hito.council.minutes.web;
 
-import org.hito.platform.StateMoved;
-import org.hito.identity.FreshPassword;
-import org.hito.identity.IdentityChecks;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.Target;
@@ -19,8 +16,11 @@ import org.hito.council.minutes.WrittenVotes;
 import org.hito.form.FormInvalid;
 import org.hito.identity.DemoProfile;
 import org.hito.identity.FieldsRefused;
+import org.hito.identity.FreshPassword;
+import org.hito.identity.IdentityChecks;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
+import org.hito.platform.StateMoved;
 import org.hito.platform.past.TodayOnly;
 import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +45,7 @@ class MinutesPages {
     private final MinutesList list;
     private final MinutesViews views;
     private final MinutesPaper paper;
-private final MinutesExtracts extracts;
+    private final MinutesExtracts extracts;
     private final MinutesReading reading;
     private final DemoProfile demo;
     private final WrittenVotes votes;
@@ -57,15 +57,19 @@ private final MinutesExtracts extracts;
     MinutesPages(
             MinutesList list,
             MinutesViews views,
-            MinutesPaper paper, MinutesExtracts extracts,
+            MinutesPaper paper,
+            MinutesExtracts extracts,
             MinutesReading reading,
             DemoProfile demo,
             WrittenVotes votes,
             DraftDesk draft,
-            Commands commands, IdentityChecks checks, FreshPassword freshPassword) {
+            Commands commands,
+            IdentityChecks checks,
+            FreshPassword freshPassword) {
         this.list = list;
         this.views = views;
-        this.paper = paper; this.extracts = extracts;
+        this.paper = paper;
+        this.extracts = extracts;
         this.reading = reading;
         this.demo = demo;
         this.votes = votes;
@@ -99,12 +103,13 @@ private final MinutesExtracts extracts;
         Minutes minutes = list.visible(Ids.of(id));
         reading.read(minutes.id());
         MinutesView view = views.of(minutes);
-model.addAttribute("minutes", view);
-if (view.may("sign")) {
-model.addAttribute("identityCheck", checks.passedFor(page(minutes.id())).orElse(null));
-model.addAttribute("identityOffers", checks.offers());
-model.addAttribute("hasPassword", freshPassword.exists());
-}
+        model.addAttribute("minutes", view);
+        if (view.may("sign")) {
+            model.addAttribute(
+                    "identityCheck", checks.passedFor(page(minutes.id())).orElse(null));
+            model.addAttribute("identityOffers", checks.offers());
+            model.addAttribute("hasPassword", freshPassword.exists());
+        }
         model.addAttribute("closing", paper.closing(minutes, LocaleContextHolder.getLocale()));
         model.addAttribute("commentsUntil", draft.commentsUntil(minutes).orElse(null));
         model.addAttribute("demo", demo.on());
@@ -116,22 +121,22 @@ model.addAttribute("hasPassword", freshPassword.exists());
         Minutes minutes = list.visible(Ids.of(id));
         reading.read(minutes.id());
         return MinutesDownload.of(paper.file(minutes, MinutesViews.language()));
-}
+    }
 
-@GetMapping(value = "/{id}/annex.pdf", produces = "application/pdf")
-ResponseEntity<byte[]> annex(@PathVariable String id) {
-Minutes minutes = list.visible(Ids.of(id));
-reading.read(minutes.id());
-return MinutesDownload.of(paper.annex(minutes, MinutesViews.language()));
-}
+    @GetMapping(value = "/{id}/annex.pdf", produces = "application/pdf")
+    ResponseEntity<byte[]> annex(@PathVariable String id) {
+        Minutes minutes = list.visible(Ids.of(id));
+        reading.read(minutes.id());
+        return MinutesDownload.of(paper.annex(minutes, MinutesViews.language()));
+    }
 
-@TodayOnly
-@GetMapping(value = "/{id}/extracts/{initiative}", produces = "application/pdf")
-ResponseEntity<byte[]> extract(@PathVariable String id, @PathVariable String initiative) {
-MinutesFile file = extracts.read(Ids.of(id), Ids.of(initiative), MinutesViews.language());
-reading.read(Ids.of(id));
-return MinutesDownload.of(file);
-}
+    @TodayOnly
+    @GetMapping(value = "/{id}/extracts/{initiative}", produces = "application/pdf")
+    ResponseEntity<byte[]> extract(@PathVariable String id, @PathVariable String initiative) {
+        MinutesFile file = extracts.read(Ids.of(id), Ids.of(initiative), MinutesViews.language());
+        reading.read(Ids.of(id));
+        return MinutesDownload.of(file);
+    }
 
     @PostMapping("/{id}/signatures")
     String sign(
@@ -147,16 +152,19 @@ return MinutesDownload.of(file);
         } catch (FieldsRefused refused) {
             return tryAgain(minutes, refused.errors().get(0).message(), statement, flash);
         } catch (StateMoved moved) {
-if (!moved.messageKey().equals("problem.identity-check-needed")) { throw moved; }
-flash.addFlashAttribute("identityProblem", moved.messageKey());
-return tryAgain(minutes, null, statement, flash);
-} catch (FormInvalid invalid) {
+            if (!moved.messageKey().equals("problem.identity-check-needed")) {
+                throw moved;
+            }
+            flash.addFlashAttribute("identityProblem", moved.messageKey());
+            return tryAgain(minutes, null, statement, flash);
+        } catch (FormInvalid invalid) {
             return tryAgain(minutes, invalid.errors().get(0).message(), statement, flash);
         }
     }
 
     /** Nothing that was typed is lost but the password. */
-    private static String tryAgain(UUID minutes, @Nullable String error, @Nullable String statement, RedirectAttributes flash) {
+    private static String tryAgain(
+            UUID minutes, @Nullable String error, @Nullable String statement, RedirectAttributes flash) {
         flash.addFlashAttribute("signError", error);
         flash.addFlashAttribute("statement", statement);
         return "redirect:" + page(minutes) + "#sign";

@@ -1,6 +1,5 @@
 package org.hito.council.minutes.web;
 
-import org.hito.identity.IdentityCheck;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.UUID;
@@ -9,6 +8,7 @@ import org.hito.council.minutes.MinutesStatus;
 import org.hito.council.minutes.MinutesText;
 import org.hito.council.minutes.SignsAs;
 import org.hito.council.round.web.RoundView;
+import org.hito.identity.IdentityCheck;
 import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +73,8 @@ public record MinutesView(
     public record ApprovalView(String by, String byName, OffsetDateTime at, @Nullable UUID round) {}
 
     /** @param person user name */
-    public record SignatureView(SignsAs as, String person, String name, String statement, OffsetDateTime at, IdentityCheck identityCheck) {}
+    public record SignatureView(
+            SignsAs as, String person, String name, String statement, OffsetDateTime at, IdentityCheck identityCheck) {}
 
     public boolean may(String act) {
         return PastMoment.read() == null && may.contains(act);

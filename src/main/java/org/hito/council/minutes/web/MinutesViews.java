@@ -125,7 +125,8 @@ public class MinutesViews {
                                 username(names, signature.person()),
                                 name(names, signature.person()),
                                 signature.statement(),
-                                calendar.at(signature.at()), signature.identity()))
+                                calendar.at(signature.at()),
+                                signature.identity()))
                         .toList(),
                 commands.may(context));
     }

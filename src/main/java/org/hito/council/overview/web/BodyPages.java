@@ -1,6 +1,5 @@
 package org.hito.council.overview.web;
 
-import org.hito.council.minutes.Recommendations;
 import java.util.List;
 import java.util.UUID;
 import org.hito.command.Commands;
@@ -23,6 +22,7 @@ import org.hito.council.condition.ConditionList;
 import org.hito.council.condition.web.ConditionViews;
 import org.hito.council.decision.MemberRecords;
 import org.hito.council.minutes.MinutesList;
+import org.hito.council.minutes.Recommendations;
 import org.hito.council.minutes.web.MinutesViews;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.web.RoundViews;
@@ -181,7 +181,8 @@ class BodyPages {
                         .with(minutesViews::lines));
         model.addAttribute("opinions", opinions.before(body, opinionsAfter, OPINIONS));
         model.addAttribute("advisory", bodies.get(body).advisory());
-        model.addAttribute("recommended", recommendations.of(bodies.get(body), recommendationsAfter, RECOMMENDED_POINTS));
+        model.addAttribute(
+                "recommended", recommendations.of(bodies.get(body), recommendationsAfter, RECOMMENDED_POINTS));
         model.addAttribute("posts", FirmPost.values());
         model.addAttribute("positions", Position.values());
         model.addAttribute("sectors", Sector.values());

@@ -278,7 +278,8 @@ public class ConveneSessionCommand
                         .map(ConveneSessionCommand::other)
                         .toList(),
                 form.urgency(),
-                Boolean.TRUE.equals(form.anyOther()), Objects.requireNonNullElse(form.type(), SessionType.ORDINARY)));
+                Boolean.TRUE.equals(form.anyOther()),
+                Objects.requireNonNullElse(form.type(), SessionType.ORDINARY)));
         if (Boolean.TRUE.equals(form.keepAgenda())) {
             usual.keep(body, agenda(input, form));
         }

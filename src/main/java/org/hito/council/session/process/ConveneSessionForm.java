@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param agendaName the same, but only for whoever chooses the agenda of that name
  */
 public record ConveneSessionForm(
-        String body, @Nullable SessionType type,
+        String body,
+        @Nullable SessionType type,
         LocalDate date,
         @Nullable String urgency,
         String time,

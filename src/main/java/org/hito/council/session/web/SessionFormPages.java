@@ -1,6 +1,5 @@
 package org.hito.council.session.web;
 
-import org.hito.form.FormSchema;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +18,7 @@ import org.hito.council.session.process.ConveneSessionCommand;
 import org.hito.council.session.process.RecordShowOfHands;
 import org.hito.council.session.web.AgendasOfBody.AgendaView;
 import org.hito.form.FormInvalid;
+import org.hito.form.FormSchema;
 import org.hito.form.FormView;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
@@ -122,7 +122,8 @@ class SessionFormPages {
             return form;
         }
         FormSchema schema = form.schema().without("others.heard", "others.onlyInSession", "others.secret");
-        boolean nothingWaits = schema.field("items").filter(it -> it.options().isEmpty()).isPresent();
+        boolean nothingWaits =
+                schema.field("items").filter(it -> it.options().isEmpty()).isPresent();
         return form.offering(nothingWaits ? schema.without("items", "others.before") : schema);
     }
 

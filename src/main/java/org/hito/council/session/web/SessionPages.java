@@ -1,10 +1,5 @@
 package org.hito.council.session.web;
 
-import org.hito.platform.AfterRequest;
-import org.hito.command.Redirect;
-import org.hito.platform.StateMoved;
-import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.context.MessageSource;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Clock;
 import java.util.LinkedHashMap;
@@ -13,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.hito.command.Commands;
+import org.hito.command.Redirect;
 import org.hito.command.Target;
 import org.hito.council.body.Bodies;
 import org.hito.council.round.SetDeadline;
@@ -28,10 +24,14 @@ import org.hito.council.session.SessionOfficers;
 import org.hito.council.session.SessionStatus;
 import org.hito.council.session.TakeAttendance;
 import org.hito.council.session.process.RecordAttendance;
+import org.hito.platform.AfterRequest;
 import org.hito.platform.Constants;
 import org.hito.platform.Ids;
+import org.hito.platform.StateMoved;
 import org.hito.platform.web.Moments;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.util.MultiValueMap;
@@ -77,7 +77,10 @@ class SessionPages {
             Bodies bodies,
             AgreedBefore agreed,
             SetDeadline deadline,
-            Commands commands, SessionOfficers officers, Clock clock, MessageSource messages) {
+            Commands commands,
+            SessionOfficers officers,
+            Clock clock,
+            MessageSource messages) {
         this.access = access;
         this.views = views;
         this.attendance = attendance;
@@ -122,10 +125,7 @@ class SessionPages {
                     "lastClosing", deadline.latest(bodies.get(session.body()).rule()));
         }
         model.addAttribute("heldOn", moments.day(session.planned()));
-        model.addAttribute(
-                "early",
-                session.status() == SessionStatus.CONVENED
-                        && session.isEarly(clock.instant()));
+        model.addAttribute("early", session.status() == SessionStatus.CONVENED && session.isEarly(clock.instant()));
         if (meeting.may("officers")) {
             model.addAttribute("candidates", new TreeMap<>(officers.candidates(session, attendance.seats(session))));
         }
@@ -156,16 +156,21 @@ class SessionPages {
     String attendance(
             @PathVariable String id, @RequestParam MultiValueMap<String, String> params, RedirectAttributes flash) {
         UUID session = Ids.of(id);
-Redirect back = new Redirect("/sessions/" + session, Map.of());
-try {
-return commands.execute(commands.definition(RecordAttendance.class), Target.of(session), context -> {
-attendance.record(context.session(), modes(params));
-return back.notice("council.session.attendance.noted").send(flash);
-});
-} catch (StateMoved rejected) {
-AfterRequest.told(rejected);
-return back.notice(messages.getMessage(rejected.messageKey(), rejected.args(), LocaleContextHolder.getLocale()), "bad").with("typedAttendance", modes(params)).send(flash);
-}
+        Redirect back = new Redirect("/sessions/" + session, Map.of());
+        try {
+            return commands.execute(commands.definition(RecordAttendance.class), Target.of(session), context -> {
+                attendance.record(context.session(), modes(params));
+                return back.notice("council.session.attendance.noted").send(flash);
+            });
+        } catch (StateMoved rejected) {
+            AfterRequest.told(rejected);
+            return back.notice(
+                            messages.getMessage(
+                                    rejected.messageKey(), rejected.args(), LocaleContextHolder.getLocale()),
+                            "bad")
+                    .with("typedAttendance", modes(params))
+                    .send(flash);
+        }
     }
 
     private static Map<UUID, AttendanceMode> modes(MultiValueMap<String, String> params) {

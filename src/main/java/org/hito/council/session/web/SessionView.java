@@ -21,7 +21,6 @@ import org.hito.council.session.Guest;
 import org.hito.council.session.Office;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionStatus;
-import org.hito.operation.founding.FoundDesigned.Named;
 import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +46,8 @@ public record SessionView(
         String notice,
         boolean secondCall,
         Who secretary,
-        List<OfficerView> officers, Formalities formalities,
+        List<OfficerView> officers,
+        Formalities formalities,
         Who convenedBy,
         OffsetDateTime convenedAt,
         OffsetDateTime planned,

@@ -108,8 +108,13 @@ class SessionViews {
                 session.officers().terms().stream()
                         .filter(it -> session.started() != null || it.until() == null)
                         .map(it -> new SessionView.OfficerView(
-                                it.office(), who(it.person(), names), it.acting(), calendar.at(it.from()), at(it.until())))
-                        .toList(), session.formalities(),
+                                it.office(),
+                                who(it.person(), names),
+                                it.acting(),
+                                calendar.at(it.from()),
+                                at(it.until())))
+                        .toList(),
+                session.formalities(),
                 who(session.convenedBy(), names),
                 calendar.at(session.convenedAt()),
                 calendar.at(session.planned()),

@@ -39,7 +39,10 @@ class PasskeyCheckPages {
     }
 
     @PostMapping
-    ModelAndView check(@RequestParam(defaultValue = "") String credential, @RequestParam @Nullable String to, HttpServletRequest request) {
+    ModelAndView check(
+            @RequestParam(defaultValue = "") String credential,
+            @RequestParam @Nullable String to,
+            HttpServletRequest request) {
         if (forms.shown(people.current(), credential, request)) {
             checks.pass(OwnPath.checked(to), IdentityCheck.PASSKEY);
             return new ModelAndView("redirect:" + OwnPath.checked(to));

@@ -79,11 +79,15 @@ class OpenIdExchange {
      */
     Question ask(String provider, boolean other, boolean fresh, HttpServletRequest request) {
         ClientRegistration client = client(provider);
-OAuth2AuthorizationRequest asked = questions.resolve(request);
+        OAuth2AuthorizationRequest asked = questions.resolve(request);
         if (asked == null) {
             throw new NotFound("problem.not-found");
         }
-        if (fresh) { asked = OAuth2AuthorizationRequest.from(asked).additionalParameters(freshSignIn(client)).build(); } else if (other) {
+        if (fresh) {
+            asked = OAuth2AuthorizationRequest.from(asked)
+                    .additionalParameters(freshSignIn(client))
+                    .build();
+        } else if (other) {
             asked = OAuth2AuthorizationRequest.from(asked)
                     .additionalParameters(it -> it.put("prompt", "select_account"))
                     .build();
@@ -97,13 +101,13 @@ OAuth2AuthorizationRequest asked = questions.resolve(request);
     }
 
     /** Google cannot be made to authenticate again. It can only report when it last did. */
-private static Map<String, Object> freshSignIn(ClientRegistration client) {
-return "https://accounts.google.com".equals(client.getProviderDetails().getIssuerUri())
-? Map.of("prompt", "select_account", "claims", "{\"id_token\":{\"auth_time\":{\"essential\":true}}}")
-: Map.of("prompt", "login", "max_age", "0");
-}
+    private static Map<String, Object> freshSignIn(ClientRegistration client) {
+        return "https://accounts.google.com".equals(client.getProviderDetails().getIssuerUri())
+                ? Map.of("prompt", "select_account", "claims", "{\"id_token\":{\"auth_time\":{\"essential\":true}}}")
+                : Map.of("prompt", "login", "max_age", "0");
+    }
 
-/**
+    /**
      * @param said the parameters with which the browser came back
      * @throws OAuth2AuthenticationException where anything is not as it has to be
      */

@@ -1,7 +1,5 @@
 package org.hito.identity.provider.web;
 
-import org.hito.identity.provider.ProviderChecks;
-import org.hito.identity.IdentityChecks;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
@@ -11,11 +9,13 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.identity.IdentityChecks;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.PersonView;
 import org.hito.identity.SignIn;
 import org.hito.identity.provider.Arrivals;
 import org.hito.identity.provider.ProvenAccount;
+import org.hito.identity.provider.ProviderChecks;
 import org.hito.identity.provider.Providers;
 import org.hito.identity.web.OwnPath;
 import org.hito.identity.web.Sessions;
@@ -70,7 +70,9 @@ class ProviderPages {
             TurnedAway turnedAway,
             SignIn signIn,
             Sessions sessions,
-            CurrentActor currentActor, ProviderChecks providerChecks, IdentityChecks checks) {
+            CurrentActor currentActor,
+            ProviderChecks providerChecks,
+            IdentityChecks checks) {
         this.exchange = exchange;
         this.joining = joining;
         this.arrivals = arrivals;
@@ -87,7 +89,8 @@ class ProviderPages {
      * @param joining to whom the account is joined, or null where somebody just signs in
      * @param check a signed-in person proves their identity again
      */
-    private record Begun(String provider, OpenIdExchange.Question question, String to, @Nullable UUID joining, boolean check)
+    private record Begun(
+            String provider, OpenIdExchange.Question question, String to, @Nullable UUID joining, boolean check)
             implements Serializable {
 
         @Serial
@@ -99,7 +102,8 @@ class ProviderPages {
             @PathVariable String provider,
             @RequestParam @Nullable String to,
             @RequestParam @Nullable String join,
-            @RequestParam(defaultValue = "false") boolean other, @RequestParam(defaultValue = "false") boolean fresh,
+            @RequestParam(defaultValue = "false") boolean other,
+            @RequestParam(defaultValue = "false") boolean fresh,
             HttpServletRequest request) {
         Optional<UUID> person = joining.person(join, request);
         if (join != null && person.isEmpty()) {
@@ -116,7 +120,14 @@ class ProviderPages {
         if (session.isNew()) {
             session.setMaxInactiveInterval((int) PATIENCE.toSeconds());
         }
-        session.setAttribute(BEGUN, new Begun(provider, question, OwnPath.checked(to), person.orElse(null), fresh && currentActor.get().person() != null));
+        session.setAttribute(
+                BEGUN,
+                new Begun(
+                        provider,
+                        question,
+                        OwnPath.checked(to),
+                        person.orElse(null),
+                        fresh && currentActor.get().person() != null));
         return elsewhere(question.address());
     }
 
@@ -141,8 +152,10 @@ class ProviderPages {
         } catch (OAuth2AuthenticationException refused) {
             return refused(provider, refused, request).addObject("to", begun.to);
         }
-        if (begun.check) { return check(account, begun.to, redirect); }
-return begun.joining == null
+        if (begun.check) {
+            return check(account, begun.to, redirect);
+        }
+        return begun.joining == null
                 ? enter(account, begun.to, request, response)
                 : join(begun.joining, account, request, response, redirect);
     }
@@ -169,11 +182,15 @@ return begun.joining == null
     }
 
     private ModelAndView check(ProvenAccount account, String to, RedirectAttributes redirect) {
-providerChecks.problem(currentActor.person(), account).ifPresentOrElse(problem -> redirect.addFlashAttribute("identityProblem", problem), () -> checks.pass(to, providerChecks.check(account.provider())));
-return new ModelAndView("redirect:" + to);
-}
+        providerChecks
+                .problem(currentActor.person(), account)
+                .ifPresentOrElse(
+                        problem -> redirect.addFlashAttribute("identityProblem", problem),
+                        () -> checks.pass(to, providerChecks.check(account.provider())));
+        return new ModelAndView("redirect:" + to);
+    }
 
-private ModelAndView join(
+    private ModelAndView join(
             UUID id,
             ProvenAccount account,
             HttpServletRequest request,
