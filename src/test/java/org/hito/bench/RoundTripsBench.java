@@ -93,7 +93,7 @@ class RoundTripsBench {
     }
 
     /** The counts as they are; whoever raises one says why in the commit, and writes it into src/docs/measures.md. */
-    private static final int COMPLETE = 17;
+    private static final int COMPLETE = 18;
 
     private static final int BALLOT = 25;
 

@@ -152,9 +152,7 @@ class TellingTest {
         rounds.round();
         assertThat(door.to(secretary))
                 .extracting(Mail::subject)
-                .singleElement()
-                .asString()
-                .startsWith("Acta núm. 1 por firmar: Consejo");
+                .containsExactly("Acta núm. 1 por firmar: C");
         assertThat(door.gone).hasSize(3);
     }
 

@@ -170,7 +170,7 @@ class MinutesTest {
         assertThat(read)
                 .contains("El acta está firmada y no admite cambios.")
                 .contains("«" + STATEMENT + "» Firmó el")
-                .contains("Último punto de control firmado " + signed.checkpoint())
+                .contains("Último punto de control firmado (UTC) " + signed.checkpoint())
                 .contains(entry(council, MinutesTrail.DRAFTED).hash());
         assertThat(events(council))
                 .containsExactly(

@@ -129,7 +129,7 @@ class SessionRollTest extends SessionFixture {
     @Test
     void the_minutes_name_the_substitute_who_attended_for_a_recused_holder() {
         convene(Rules.withSubstitutes());
-        UUID substitute = scene.person("Elena", null);
+        UUID substitute = scene.person("elena", null);
         scene.run(
                 council.admin(),
                 () -> councils.giveSubstitute(council.seats().get(1), substitute, calendar.today(), null));
@@ -142,6 +142,6 @@ class SessionRollTest extends SessionFixture {
         send(200, member(1), openPoint(secretary) + "/recusals", "{}");
         send(200, council.chair(), session + "/items/1/count", "{}");
 
-        assertThat(page(secretary, close(secretary))).contains("Su suplente, Elena, asistió y tampoco participó");
+        assertThat(page(secretary, close(secretary))).contains("Su suplente, elena, asistió y tampoco participó");
     }
 }

@@ -3,6 +3,9 @@ package org.hito.creation.phase;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.hito.briefing.brief.BriefTexts;
+import org.hito.briefing.brief.Briefs;
+import org.hito.briefing.brief.Brief;
 import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.RuntimeService;
 import org.hito.command.Commands;
@@ -51,6 +54,10 @@ class ReopeningTest {
     @Autowired
     JdbcClient jdbc;
 
+@Autowired Briefs briefs;
+
+@Autowired BriefTexts texts;
+
     @Test
     void the_milestone_is_voted_on_again_while_the_phase_goes_on_and_the_next_submission_waits() {
         Stage stage = lapsed();
@@ -89,6 +96,15 @@ class ReopeningTest {
     }
 
     @Test
+void the_brief_of_the_new_vote_says_what_became_of_the_condition() {
+Stage stage = lapsed();
+
+Brief brief = scene.as(scene.chair(stage), () -> briefs.of(scene.openRound(stage).item().id()));
+
+assertThat(brief.followUp().stream().flatMap(it -> it.lines().stream())).filteredOn(it -> it.text().equals("Firmar el convenio")).singleElement().satisfies(it -> assertThat(it.label()).isEqualTo(texts.get("status.LAPSED")));
+}
+
+@Test
     void a_rejection_closes_the_initiative_with_all_that_runs() {
         Stage stage = lapsed();
 

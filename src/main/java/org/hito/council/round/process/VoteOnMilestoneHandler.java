@@ -59,7 +59,7 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
 
     @Override
     public FormSchema offered(TaskFacts task, FormSchema form) {
-        return ballot(form, UUID.fromString(task.businessKey()), secret(task));
+        return offered(form, UUID.fromString(task.businessKey()), "vote");
     }
 
     /** The ballot with what a member can say on that item. */
