@@ -246,19 +246,30 @@ class BroughtInTest {
     }
 
     @Test
-void theVoteOnAReturnedYearlyPlanShowsTheRemarksAndTheChanges() {
-String id = bringIn("OPERATING").path("id").asString();
-vote(id, "APPROVE");
-BooleanSupplier submitted = () -> !player.tasks("council1", id).isEmpty();
-play(id, submitted);
-vote(id, "RETURN");
-player.complete("director", id, player.tasks("director", id).stream().filter(it -> it.path("definition").asString().equals("plan-year")).findFirst().orElseThrow(), Map.of("goal", JsonNodeFactory.instance.stringNode("Exportar a tres países nuevos")));
-play(id, submitted);
+    void theVoteOnAReturnedYearlyPlanShowsTheRemarksAndTheChanges() {
+        String id = bringIn("OPERATING").path("id").asString();
+        vote(id, "APPROVE");
+        BooleanSupplier submitted = () -> !player.tasks("council1", id).isEmpty();
+        play(id, submitted);
+        vote(id, "RETURN");
+        player.complete(
+                "director",
+                id,
+                player.tasks("director", id).stream()
+                        .filter(it -> it.path("definition").asString().equals("plan-year"))
+                        .findFirst()
+                        .orElseThrow(),
+                Map.of("goal", JsonNodeFactory.instance.stringNode("Exportar a tres países nuevos")));
+        play(id, submitted);
 
-assertThat(Answer.of(mvc, 200, get("/rounds/" + player.newestRound(id)).with(as.visitor("chair")))).containsSubsequence("Observaciones de la decisión anterior", "Cambios desde la presentación anterior", "Exportar a tres países nuevos");
-}
+        assertThat(Answer.of(mvc, 200, get("/rounds/" + player.newestRound(id)).with(as.visitor("chair"))))
+                .containsSubsequence(
+                        "Observaciones de la decisión anterior",
+                        "Cambios desde la presentación anterior",
+                        "Exportar a tres países nuevos");
+    }
 
-@Test
+    @Test
     void thePhaseStaysOnceAMilestoneWasSubmittedHere() {
         String id = bringIn("MOBILISATION").path("id").asString();
         vote(id, "RETURN");

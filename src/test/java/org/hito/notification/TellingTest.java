@@ -150,9 +150,7 @@ class TellingTest {
         happens(new MinutesDrafted(minutes, council.body()));
         happens(new MinutesApproved(minutes, council.body()));
         rounds.round();
-        assertThat(door.to(secretary))
-                .extracting(Mail::subject)
-                .containsExactly("Acta núm. 1 por firmar: C");
+        assertThat(door.to(secretary)).extracting(Mail::subject).containsExactly("Acta núm. 1 por firmar: C");
         assertThat(door.gone).hasSize(3);
     }
 

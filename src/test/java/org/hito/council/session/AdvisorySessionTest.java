@@ -185,7 +185,9 @@ class AdvisorySessionTest {
         client.refused(422, director, post(session + "/attendance"), attendance);
         client.refused(422, director, post("/api/tasks/" + task + "/complete"), attendance);
         Answer.of(
-                mvc, 302, post("/sessions/" + client.id(session) + "/attendance")
+                mvc,
+                302,
+                post("/sessions/" + client.id(session) + "/attendance")
                         .param("seat-" + seat, "SUBSTITUTE")
                         .with(as.visitor(director)));
 

@@ -3,11 +3,11 @@ package org.hito.creation.phase;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.hito.briefing.brief.BriefTexts;
-import org.hito.briefing.brief.Briefs;
-import org.hito.briefing.brief.Brief;
 import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.RuntimeService;
+import org.hito.briefing.brief.Brief;
+import org.hito.briefing.brief.BriefTexts;
+import org.hito.briefing.brief.Briefs;
 import org.hito.command.Commands;
 import org.hito.command.SentAct;
 import org.hito.command.Target;
@@ -54,9 +54,11 @@ class ReopeningTest {
     @Autowired
     JdbcClient jdbc;
 
-@Autowired Briefs briefs;
+    @Autowired
+    Briefs briefs;
 
-@Autowired BriefTexts texts;
+    @Autowired
+    BriefTexts texts;
 
     @Test
     void the_milestone_is_voted_on_again_while_the_phase_goes_on_and_the_next_submission_waits() {
@@ -96,15 +98,20 @@ class ReopeningTest {
     }
 
     @Test
-void the_brief_of_the_new_vote_says_what_became_of_the_condition() {
-Stage stage = lapsed();
+    void the_brief_of_the_new_vote_says_what_became_of_the_condition() {
+        Stage stage = lapsed();
 
-Brief brief = scene.as(scene.chair(stage), () -> briefs.of(scene.openRound(stage).item().id()));
+        Brief brief = scene.as(
+                scene.chair(stage),
+                () -> briefs.of(scene.openRound(stage).item().id()));
 
-assertThat(brief.followUp().stream().flatMap(it -> it.lines().stream())).filteredOn(it -> it.text().equals("Firmar el convenio")).singleElement().satisfies(it -> assertThat(it.label()).isEqualTo(texts.get("status.LAPSED")));
-}
+        assertThat(brief.followUp().stream().flatMap(it -> it.lines().stream()))
+                .filteredOn(it -> it.text().equals("Firmar el convenio"))
+                .singleElement()
+                .satisfies(it -> assertThat(it.label()).isEqualTo(texts.get("status.LAPSED")));
+    }
 
-@Test
+    @Test
     void a_rejection_closes_the_initiative_with_all_that_runs() {
         Stage stage = lapsed();
 
