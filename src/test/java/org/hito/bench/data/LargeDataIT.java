@@ -48,7 +48,8 @@ class LargeDataIT {
         int initiatives = count("initiative");
         int projects = count("project");
         int firms = count("organisation");
-        int tasks = count("act_ru_task");
+        int tasksOfBodies = count("inbox_task WHERE state = 'OPEN' AND process IN ('council-session', 'agreed-task')");
+        int tasks = count("act_ru_task") - tasksOfBodies;
         int people = count("person");
         int bodies = count("council_body");
 
@@ -60,7 +61,7 @@ class LargeDataIT {
         assertThat(count("initiative")).isEqualTo(TIMES * initiatives);
         assertThat(count("project")).isEqualTo(TIMES * projects);
         assertThat(count("organisation")).isEqualTo(TIMES * firms);
-        assertThat(count("act_ru_task")).isEqualTo(TIMES * tasks);
+        assertThat(count("act_ru_task")).isEqualTo(TIMES * tasks + tasksOfBodies);
         assertThat(count("person")).isEqualTo(people);
         assertThat(count("council_body")).isEqualTo(bodies);
         assertThat(records.compare()).isEmpty();
