@@ -12,6 +12,7 @@ import org.hito.identity.provider.RoleRuleProblems;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.startup.UnknownSettings;
 import org.hito.platform.web.Phrases;
+import org.hito.workflow.engine.RegionProblems;
 import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.slf4j.Logger;
@@ -34,6 +35,7 @@ public class SetupWarnings implements AwaitedActs {
     private final People people;
     private final Phrases phrases;
     private final MessageSource messages;
+    private final RegionProblems models;
 
     SetupWarnings(
             UnknownSettings unknown,
@@ -42,7 +44,8 @@ public class SetupWarnings implements AwaitedActs {
             RoleRuleProblems rules,
             People people,
             Phrases phrases,
-            MessageSource messages) {
+            MessageSource messages,
+            RegionProblems models) {
         this.unknown = unknown;
         this.safety = safety;
         this.copies = copies;
@@ -50,6 +53,7 @@ public class SetupWarnings implements AwaitedActs {
         this.people = people;
         this.phrases = phrases;
         this.messages = messages;
+        this.models = models;
     }
 
     /**
@@ -105,6 +109,9 @@ public class SetupWarnings implements AwaitedActs {
         rules.groupOverages()
                 .forEach(it -> all.add(new Warning(
                         "group-overage", Map.of("provider", it.provider(), "people", String.join(", ", it.people())))));
+        models.problems()
+                .forEach(
+                        it -> all.add(new Warning("regional-model", Map.of("file", it.file(), "detail", it.detail()))));
         return all;
     }
 }

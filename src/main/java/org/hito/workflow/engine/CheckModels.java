@@ -15,7 +15,7 @@ public final class CheckModels {
 
     private CheckModels() {}
 
-    /** Prints each fault, and returns whether there is none. */
+    /** Prints each fault, and returns whether there are only warnings. */
     public static boolean usable(Path path, PrintStream out) {
         RegionFolder folder = RegionFolder.read(path);
         List<ModelFault> faults = new ArrayList<>(folder.faults());
@@ -25,6 +25,7 @@ public final class CheckModels {
             throw new UncheckedIOException(e);
         }
         faults.forEach(out::println);
+        faults.removeIf(ModelFault::warning);
         out.println(
                 faults.isEmpty()
                         ? folder.files().size() + " files, all of them can be used: start Hito with --hito.models-dir="

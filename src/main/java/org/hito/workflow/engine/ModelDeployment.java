@@ -117,8 +117,10 @@ class ModelDeployment implements SmartLifecycle {
     /** Forms outside the supported subset stop the deployment, all that is wrong told at once. */
     private static void check(Map<String, byte[]> models) {
         List<String> problems = new ArrayList<>();
+        // RegionSource has checked the regional forms, and tolerates those that are already deployed.
+        List<String> regional = RegionModels.regionalNames(models);
         models.forEach((name, content) -> {
-            if (name.endsWith(".form")) {
+            if (name.endsWith(".form") && !regional.contains(name)) {
                 try {
                     FormSchema.read(name, new String(content, StandardCharsets.UTF_8));
                 } catch (FormSchemaRefused refused) {

@@ -1,9 +1,5 @@
 package org.hito.workflow.engine;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
@@ -24,36 +20,57 @@ import org.springframework.stereotype.Component;
  * none, so that a start without the setting takes nothing away.
  */
 @Component
-class RegionSource {
+class RegionSource implements RegionProblems {
 
     private static final Logger LOG = LoggerFactory.getLogger(RegionSource.class);
     private static final String NONE = "none";
 
     private final String folder;
     private final RepositoryService repository;
+    private volatile List<ModelFault> tolerated = List.of();
 
     RegionSource(@Value("${hito.models-dir:}") String folder, RepositoryService repository) {
         this.folder = folder.strip();
         this.repository = repository;
     }
 
-    /** @throws StartupRefused naming each fault and its mend */
+    /**
+     * A fault that the deployed files already have never stops a start, because a newer Hito may check more strictly.
+     *
+     * @throws StartupRefused if the folder brings a new error
+     */
     RegionModels with(SortedMap<String, byte[]> standard) {
-        return checked(standard, folder.isEmpty() ? deployed() : folder.equals(NONE) ? new TreeMap<>() : named());
+        SortedMap<String, byte[]> region = folder.isEmpty() ? kept() : folder.equals(NONE) ? new TreeMap<>() : named();
+        RegionModels models = new RegionModels(standard, region);
+        List<ModelFault> faults = region.isEmpty() ? List.of() : models.faults();
+        if (!faults.stream().allMatch(ModelFault::warning)) {
+            List<ModelFault> existing = new RegionModels(standard, deployed()).faults();
+            refuse(faults.stream()
+                    .filter(it -> !it.warning() && !existing.contains(it))
+                    .toList());
+        }
+        faults.forEach(it -> LOG.warn("Regional model {}", it));
+        tolerated = faults;
+        return models;
+    }
+
+    @Override
+    public List<Problem> problems() {
+        return tolerated.stream()
+                .collect(Collectors.groupingBy(
+                        ModelFault::file,
+                        TreeMap::new,
+                        Collectors.mapping(it -> (it.element() + " " + it.mend()).strip(), Collectors.joining(". "))))
+                .entrySet()
+                .stream()
+                .map(it -> new Problem(it.getKey(), it.getValue()))
+                .toList();
     }
 
     private SortedMap<String, byte[]> named() {
         RegionFolder read = RegionFolder.read(Path.of(folder));
         refuse(read.faults());
         return read.files();
-    }
-
-    static RegionModels checked(SortedMap<String, byte[]> standard, SortedMap<String, byte[]> region) {
-        RegionModels models = new RegionModels(standard, region);
-        if (!region.isEmpty()) {
-            refuse(models.faults());
-        }
-        return models;
     }
 
     private static void refuse(List<ModelFault> faults) {
@@ -65,20 +82,21 @@ class RegionSource {
     }
 
     private SortedMap<String, byte[]> deployed() {
-        SortedMap<String, byte[]> files = new TreeMap<>();
-        repository
+        return repository
                 .createDeploymentQuery()
                 .deploymentName(ModelDeployment.NAME)
                 .orderByDeploymentTime()
                 .desc()
                 .listPage(0, 1)
-                .forEach(last -> {
-                    if (repository.getDeploymentResourceNames(last.getId()).contains(RegionModels.LIST)) {
-                        new String(content(last.getId(), RegionModels.LIST), StandardCharsets.UTF_8)
-                                .lines()
-                                .forEach(it -> files.put(it, content(last.getId(), it)));
-                    }
-                });
+                .stream()
+                .filter(it -> repository.getDeploymentResourceNames(it.getId()).contains(RegionModels.LIST))
+                .map(it -> DeployedRegion.files(repository, it.getId()))
+                .findFirst()
+                .orElseGet(TreeMap::new);
+    }
+
+    private SortedMap<String, byte[]> kept() {
+        SortedMap<String, byte[]> files = deployed();
         if (!files.isEmpty()) {
             LOG.warn(
                     "hito.models-dir names no folder: the {} files of the region go on as they were deployed last. Name their folder, or start with --hito.models-dir={} to work with the models of Hito",
@@ -86,13 +104,5 @@ class RegionSource {
                     NONE);
         }
         return files;
-    }
-
-    private byte[] content(String deployment, String name) {
-        try (InputStream content = repository.getResourceAsStream(deployment, name)) {
-            return content.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

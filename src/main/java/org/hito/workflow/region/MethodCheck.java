@@ -9,6 +9,7 @@ import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
 
 /**
  * Holds the course of an initiative to the method, whatever else a region changes: each phase ends before the council, with evidence,
@@ -51,6 +52,17 @@ final class MethodCheck {
             check.life();
         } else if (id.startsWith(PHASE)) {
             check.phase(id);
+        }
+    }
+
+    /** Checks a process that replaces none of Hito's. No module knows whom its tasks are for. */
+    static void checkAdded(String file, BpmnModelInstance model, List<ModelFault> faults) {
+        if (file.contains("/" + PHASE)) {
+            faults.add(new ModelFault(
+                    file, "", "the method has four phases; add the steps to one of them, or between them in " + LIFE));
+        } else if (!model.getModelElementsByType(UserTask.class).isEmpty()) {
+            faults.add(new ModelFault(
+                    file, "", "a new process cannot have user tasks; add the steps to one of Hito's models"));
         }
     }
 

@@ -9,21 +9,16 @@ import java.util.function.Predicate;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
-import org.camunda.bpm.model.bpmn.instance.BusinessRuleTask;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.Message;
 import org.camunda.bpm.model.bpmn.instance.Process;
-import org.camunda.bpm.model.bpmn.instance.ScriptTask;
-import org.camunda.bpm.model.bpmn.instance.SendTask;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.TimerEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
-import org.camunda.bpm.model.bpmn.instance.camunda.CamundaExecutionListener;
-import org.camunda.bpm.model.bpmn.instance.camunda.CamundaTaskListener;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +58,7 @@ final class ProcessCheck {
 
     void check(BpmnModelInstance model) {
         process(model);
-        refuseCode(model);
+        AllowList.check(file, model, words, faults);
         model.getModelElementsByType(UserTask.class).forEach(this::userTask);
         model.getModelElementsByType(ServiceTask.class).forEach(this::serviceTask);
         model.getModelElementsByType(CallActivity.class).forEach(this::call);
@@ -99,22 +94,6 @@ final class ProcessCheck {
         }
         if (all.get(0).getCamundaHistoryTimeToLiveString() == null) {
             refuse(all.get(0), "say how long its history is kept ('Time to live'), such as P3650D");
-        }
-    }
-
-    /** Whoever can put a file into a folder must not be able to run what they like. */
-    private void refuseCode(BpmnModelInstance model) {
-        for (Class<? extends ModelElementInstance> type : List.of(
-                ScriptTask.class,
-                SendTask.class,
-                BusinessRuleTask.class,
-                CamundaExecutionListener.class,
-                CamundaTaskListener.class)) {
-            model.getModelElementsByType(type)
-                    .forEach(it -> refuse(
-                            it,
-                            "a " + it.getElementType().getTypeName()
-                                    + " is not run; use a service task that Hito has"));
         }
     }
 
@@ -173,8 +152,6 @@ final class ProcessCheck {
                 refuse(
                         gateway,
                         "one way is the default and has no condition, every other has one: see " + flow.getId());
-            } else if (!usual && !words.knowsCondition(condition)) {
-                refuse(flow, "asks '" + condition + "'; Hito tells a process " + listed(words.variables()));
             }
         }
     }

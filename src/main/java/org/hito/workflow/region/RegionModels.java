@@ -32,6 +32,13 @@ public final class RegionModels {
         return all;
     }
 
+    /** The names of the region's own files among those that are deployed {@link #together}. */
+    public static List<String> regionalNames(Map<String, byte[]> deployed) {
+        return new String(deployed.getOrDefault(LIST, new byte[0]), StandardCharsets.UTF_8)
+                .lines()
+                .toList();
+    }
+
     /** English by the keys of {@code i18n}; an empty text says that there is none. */
     public Map<String, String> english() {
         return region.isEmpty() ? Map.of() : EnglishOfRegion.texts(standard, region);
@@ -54,6 +61,9 @@ public final class RegionModels {
                 if (model != null) {
                     new ProcessCheck(file, words, it -> there(all, it), faults).check(model);
                     MethodCheck.check(file, model, faults);
+                    if (!there(standard, file.substring(file.lastIndexOf('/')))) {
+                        MethodCheck.checkAdded(file, model, faults);
+                    }
                 }
             }
             if (standard.keySet().stream().noneMatch(it -> it.startsWith(folder(file))) && !file.startsWith("i18n/")) {
@@ -61,7 +71,7 @@ public final class RegionModels {
                         file, "", "lies in a folder that no module of Hito has; use one of those in bpmn/ and forms/"));
             }
         });
-        if (faults.isEmpty()) {
+        if (faults.stream().allMatch(ModelFault::warning)) {
             EnglishOfRegion.check(region, faults);
         }
         return faults;

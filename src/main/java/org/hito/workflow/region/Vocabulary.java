@@ -56,10 +56,4 @@ record Vocabulary(Set<String> expressions, Set<String> variables, Set<String> me
             found.add(each.group(group));
         }
     }
-
-    /** A comparison of a fact that Hito puts into the process. */
-    boolean knowsCondition(String condition) {
-        Matcher matcher = VARIABLE.matcher(condition);
-        return matcher.matches() && variables.contains(matcher.group(1));
-    }
 }

@@ -121,7 +121,8 @@ class RegionModelsIT {
             creation/phase-structuring.bpmn | sourceRef="UserTask_AssessInstitutions" targetRef="UserTask_SecureResources" | sourceRef="UserTask_AssessInstitutions" targetRef="UserTask_DesignOrganisation" | rule 'funding'
             creation/initiative-lifecycle.bpmn | sourceRef="CallActivity_Strategy" targetRef="CallActivity_ApproveStrategy" | sourceRef="CallActivity_Strategy" targetRef="CallActivity_Structuring" | CallActivity_Strategy: breaks the rule 'council gate'
             """)
-    void eachFaultNamesFileElementAndMend(String file, String was, String is, String told) throws IOException {
+    void eachFaultNamesFileElementAndMend(String file, String was, String is, String told, @TempDir Path folder)
+            throws IOException {
         SortedMap<String, byte[]> standard = ModelDeployment.models();
         String name = "bpmn/" + file;
         String model = new String(standard.get(name), StandardCharsets.UTF_8);
@@ -132,7 +133,10 @@ class RegionModelsIT {
         assertThat(new RegionModels(standard, region).faults())
                 .extracting(ModelFault::toString)
                 .anySatisfy(it -> assertThat(it).startsWith(name).contains(told));
-        assertThatThrownBy(() -> RegionSource.checked(standard, region)).isInstanceOf(StartupRefused.class);
+        Files.createDirectories(folder.resolve(name).getParent());
+        Files.write(folder.resolve(name), region.get(name));
+        assertThatThrownBy(() -> new RegionSource(folder.toString(), repository).with(standard))
+                .isInstanceOf(StartupRefused.class);
     }
 
     @Test

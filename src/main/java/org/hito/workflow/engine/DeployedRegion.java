@@ -1,0 +1,22 @@
+package org.hito.workflow.engine;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.camunda.bpm.engine.RepositoryService;
+import org.camunda.bpm.engine.repository.Resource;
+import org.hito.workflow.region.RegionModels;
+
+/** Reads a region's own files back from a deployment. */
+final class DeployedRegion {
+
+    private DeployedRegion() {}
+
+    static SortedMap<String, byte[]> files(RepositoryService repository, String deployment) {
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        for (Resource resource : repository.getDeploymentResources(deployment)) {
+            files.put(resource.getName(), resource.getBytes());
+        }
+        files.keySet().retainAll(RegionModels.regionalNames(files));
+        return files;
+    }
+}

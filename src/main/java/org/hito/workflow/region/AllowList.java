@@ -1,0 +1,181 @@
+package org.hito.workflow.region;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.support.PropertiesLoaderUtils;
+import org.springframework.util.xml.DomUtils;
+import org.w3c.dom.Attr;
+import org.w3c.dom.Document;
+import org.w3c.dom.Element;
+import org.w3c.dom.NamedNodeMap;
+import org.w3c.dom.Node;
+
+/**
+ * Checks every element, attribute and expression of a BPMN file against {@code region/allowed-bpmn.properties}. Code and expressions that are
+ * not permitted are errors. Anything else that is not listed is a warning, because a folder could contain it in an earlier release.
+ */
+final class AllowList {
+
+    private static final Map<String, String> PREFIXES = Map.of(
+            "http://www.omg.org/spec/BPMN/20100524/MODEL", "",
+            "http://camunda.org/schema/1.0/bpmn", "camunda.",
+            // The engine still reads its former namespace.
+            "http://activiti.org/bpmn", "camunda.");
+
+    private static final Set<String> METADATA = Set.of(
+            "http://www.w3.org/2000/xmlns/",
+            "http://www.w3.org/2001/XMLSchema-instance",
+            "http://www.omg.org/spec/BPMN/20100524/DI",
+            "http://camunda.org/schema/modeler/1.0");
+
+    private static final Set<String> DRAWINGS =
+            Set.of("collaboration", "laneSet", "textAnnotation", "association", "group", "category");
+
+    private static final Set<String> CODE = Set.of(
+            "scriptTask",
+            "sendTask",
+            "businessRuleTask",
+            "language",
+            "camunda.script",
+            "camunda.resource",
+            "camunda.executionListener",
+            "camunda.taskListener",
+            "camunda.connector",
+            "camunda.field",
+            "camunda.constraint",
+            "camunda.class",
+            "camunda.expression",
+            "camunda.type",
+            "camunda.formHandlerClass",
+            "camunda.variableMappingClass",
+            "camunda.variableMappingDelegateExpression");
+
+    /** The engine stores these assignments itself, and the task can then never be completed. */
+    private static final Set<String> CANDIDATE_USERS = Set.of("camunda.candidateUsers", "potentialOwner");
+
+    private static final Set<String> CONDITIONS = Set.of("conditionExpression", "condition");
+
+    /** The engine evaluates expressions in the name and the documentation of these elements only. */
+    private static final Set<String> EVALUATED_TEXTS = Set.of("userTask", "message", "signal");
+
+    private static final Properties ALLOWED = load();
+
+    private final String file;
+    private final Expressions expressions;
+    private final List<ModelFault> faults;
+
+    private AllowList(String file, Expressions expressions, List<ModelFault> faults) {
+        this.file = file;
+        this.expressions = expressions;
+        this.faults = faults;
+    }
+
+    static void check(String file, BpmnModelInstance model, Vocabulary vocabulary, List<ModelFault> faults) {
+        Element root = ((Document) model.getDocument().getDomSource().getNode()).getDocumentElement();
+        Expressions expressions =
+                new Expressions(vocabulary, declaredVariables(root).collect(Collectors.toSet()));
+        new AllowList(file, expressions, faults).element(root, "", true);
+    }
+
+    private static Stream<String> declaredVariables(Element element) {
+        Set<String> declaring =
+                switch (name(element)) {
+                    case "camunda.out" -> Set.of("target");
+                    case "camunda.inputParameter", "camunda.outputParameter" -> Set.of("name");
+                    default -> Set.of("camunda.elementVariable");
+                };
+        return Stream.concat(
+                attributes(element).filter(it -> declaring.contains(name(it))).map(Node::getNodeValue),
+                DomUtils.getChildElements(element).stream().flatMap(AllowList::declaredVariables));
+    }
+
+    /** @param warn false inside an element that has already been reported */
+    private void element(Element element, String parentId, boolean warn) {
+        String name = name(element);
+        boolean plainText = name.equals("documentation") && !EVALUATED_TEXTS.contains(name(element.getParentNode()));
+        if (isMetadata(element) || DRAWINGS.contains(name) || plainText) {
+            return;
+        }
+        String id = element.hasAttribute("id") && !name.endsWith("Definition") ? element.getAttribute("id") : parentId;
+        String allowed = ALLOWED.getProperty(name);
+        if (allowed == null) {
+            unlisted(element, id, warn);
+        }
+        boolean warnInside = warn && allowed != null;
+        attributes(element).forEach(it -> attribute(name, it, id, warnInside));
+        String text = DomUtils.getTextValue(element).strip();
+        if (CONDITIONS.contains(name) ? !expressions.isCondition(text) : !expressions.permits(text)) {
+            rejectExpression(id, text);
+        }
+        DomUtils.getChildElements(element).forEach(it -> element(it, id, warnInside));
+    }
+
+    private void attribute(String element, Node attribute, String id, boolean warn) {
+        String name = name(attribute);
+        String value = attribute.getNodeValue().strip();
+        if (value.isEmpty() || name.equals("name") && !EVALUATED_TEXTS.contains(element)) {
+            return;
+        }
+        if (!List.of(("id name " + ALLOWED.getProperty(element, "")).split(" ")).contains(name)) {
+            unlisted(attribute, id, warn);
+        }
+        if (!expressions.permits(value)) {
+            rejectExpression(id, value);
+        }
+    }
+
+    private void unlisted(Node node, String id, boolean warn) {
+        String shown = "'" + node.getNodeName() + "'";
+        if (CODE.contains(name(node))) {
+            faults.add(new ModelFault(file, id, shown + " is not run; remove it, or use one of Hito's service tasks"));
+        } else if (CANDIDATE_USERS.contains(name(node))) {
+            faults.add(new ModelFault(
+                    file, id, shown + " would block the task; name a role under 'Candidate groups' instead"));
+        } else if (warn) {
+            faults.add(new ModelFault(file, id, shown + " is not supported and may have no effect; remove it", true));
+        }
+    }
+
+    private void rejectExpression(String id, String text) {
+        faults.add(new ModelFault(
+                file,
+                id,
+                "'" + text
+                        + "' is not a permitted expression; use comparisons, and, or, not, constants and these variables: "
+                        + expressions.variables()));
+    }
+
+    /** Leaves out the defaults that the parser adds from the schema. */
+    private static Stream<Node> attributes(Element element) {
+        NamedNodeMap all = element.getAttributes();
+        return IntStream.range(0, all.getLength())
+                .mapToObj(all::item)
+                .filter(it -> ((Attr) it).getSpecified() && !isMetadata(it));
+    }
+
+    private static boolean isMetadata(Node node) {
+        return node.getNamespaceURI() != null && METADATA.contains(node.getNamespaceURI());
+    }
+
+    private static String name(Node node) {
+        String namespace = node.getNamespaceURI();
+        return (namespace == null ? "" : PREFIXES.getOrDefault(namespace, "other.")) + node.getLocalName();
+    }
+
+    private static Properties load() {
+        try {
+            return PropertiesLoaderUtils.loadProperties(new ClassPathResource("region/allowed-bpmn.properties"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

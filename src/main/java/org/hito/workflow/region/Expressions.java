@@ -1,0 +1,78 @@
+package org.hito.workflow.region;
+
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The expressions that a model may contain: those of the released models, and conditions in a closed grammar. */
+final class Expressions {
+
+    private static final int MAX_LENGTH = 500;
+    private static final String BUSINESS_KEY = "${execution.processBusinessKey}";
+    private static final Set<String> BUILT_IN =
+            Set.of("initiativeId", "loopCounter", "nrOfInstances", "nrOfActiveInstances", "nrOfCompletedInstances");
+    private static final Pattern EMBEDDED = Pattern.compile("[$#]\\{[^}]*}?");
+    private static final Pattern WHOLE = Pattern.compile("[$#]\\{(.*)}", Pattern.DOTALL);
+    private static final Pattern CONSTANT =
+            Pattern.compile("'[^'{\\\\]*'|\"[^\"{\\\\]*\"|-?\\d+(?:\\.\\d+)?|(?:true|false|null)\\b");
+    private static final Pattern TOKEN = Pattern.compile(CONSTANT.pattern() + "|\\w+|[=!<>]=|&&|\\|\\||\\S");
+
+    private final Set<String> released;
+    private final SortedSet<String> variables = new TreeSet<>();
+
+    /** @param declared the variables that the model's own mappings and loops set */
+    Expressions(Vocabulary vocabulary, Set<String> declared) {
+        this.released = vocabulary.expressions();
+        variables.addAll(vocabulary.variables());
+        variables.addAll(declared);
+        variables.removeIf(it -> it.endsWith("Delegate"));
+    }
+
+    /** Whether every expression in the text is permitted. A text without any is. */
+    boolean permits(String text) {
+        return EMBEDDED.matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .allMatch(it -> released.contains(it) || it.equals(BUSINESS_KEY) || isCondition(it));
+    }
+
+    /** Accepts known variables and constants, combined by comparisons, {@code and}, {@code or}, {@code not} and parentheses. */
+    boolean isCondition(String text) {
+        Matcher whole = WHOLE.matcher(text);
+        if (text.length() > MAX_LENGTH || !whole.matches()) {
+            return false;
+        }
+        // Reduces the symbols until one is left: v is a value, and c is a compound that needs parentheses before it can
+        // be negated.
+        String symbols = TOKEN.matcher(whole.group(1))
+                .results()
+                .map(it -> symbol(it.group()))
+                .collect(Collectors.joining())
+                .replace("v=v", "c");
+        String before;
+        do {
+            before = symbols;
+            symbols = symbols.replaceAll("!+v|\\([vc]\\)", "v").replaceAll("(?<!!)[vc]&[vc]", "c");
+        } while (!symbols.equals(before));
+        return symbols.matches("[vc]");
+    }
+
+    private String symbol(String token) {
+        return switch (token) {
+            case "==", "!=", "<", ">", "<=", ">=", "eq", "ne", "lt", "gt", "le", "ge" -> "=";
+            case "&&", "||", "and", "or" -> "&";
+            case "!", "not" -> "!";
+            case "(", ")" -> token;
+            default ->
+                CONSTANT.matcher(token).matches() || variables.contains(token) || BUILT_IN.contains(token) ? "v" : "?";
+        };
+    }
+
+    String variables() {
+        return String.join(", ", variables);
+    }
+}

@@ -1,0 +1,150 @@
+package org.hito.workflow.region;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class AllowListTest {
+
+    private static final String FILE = "bpmn/creation/phase-strategy.bpmn";
+    private static final String TASK = "id=\"UserTask_MapCluster\"";
+    private static final String CONDITION = "${!activityValidated}";
+    private static final SortedMap<String, byte[]> SHIPPED =
+            RegionFolder.read(Path.of("target/classes")).files();
+    private static final String MODEL = new String(SHIPPED.get(FILE), UTF_8);
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "${round gt 2}",
+                "${not activityValidated and (round == 1 || round != 3)}",
+                "${!(round == 1) or !(!(activityValidated))}",
+                "#{outcome == \"a.b(c)\"}"
+            })
+    void a_condition_in_the_grammar_is_accepted(String condition) {
+        assertThat(faults(MODEL.replace(CONDITION, condition))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "${execution.getId() == 1}",
+                "${round.class}",
+                "${round['class']}",
+                "${round(1)}",
+                "${now()}",
+                "${unknown}",
+                "${round + 1}",
+                "${(round}",
+                "${}",
+                "${round ==}",
+                "${not round == 1}",
+                "${held}${held}",
+                "${compileDossierDelegate}",
+                "activityValidated"
+            })
+    void any_other_condition_is_rejected_on_every_kind_of_gateway(String condition) {
+        for (String gateway : List.of("exclusiveGateway", "inclusiveGateway")) {
+            assertThat(faults(MODEL.replace(CONDITION, condition).replace("exclusiveGateway", gateway)))
+                    .singleElement()
+                    .satisfies(it -> {
+                        assertThat(it.warning()).isFalse();
+                        assertThat(it.toString()).contains(FILE + ", Flow_", "is not a permitted expression");
+                    });
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "camunda:dueDate='${dateTime().plusDays(5)}'",
+                "camunda:candidateUsers='ana'",
+                "xmlns:a='http://activiti.org/bpmn' a:formHandlerClass='org.example.Handler'"
+            })
+    void an_attribute_that_runs_code_or_blocks_the_task_is_an_error(String attribute) {
+        assertErrorOnTask(MODEL.replace(TASK, TASK + " " + attribute));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "${execution.getId()}",
+                "<![CDATA[$]]>{execution.getId()}",
+                "<camunda:list><camunda:value>#{now()}</camunda:value></camunda:list>",
+                "<camunda:script scriptFormat='juel'>1</camunda:script>"
+            })
+    void code_in_a_mapping_is_an_error(String value) {
+        assertErrorOnTask(withMapping(value));
+    }
+
+    @Test
+    void the_help_of_a_task_may_name_a_variable_but_call_nothing() {
+        assertThat(faults(insertInTask("<bpmn:documentation>", "Ronda ${round}. ")))
+                .isEmpty();
+        assertErrorOnTask(insertInTask("<bpmn:documentation>", "${execution.getId()}"));
+    }
+
+    @Test
+    void a_harmless_extra_is_one_warning() {
+        for (String model : List.of(withMapping("texto"), MODEL.replace(TASK, TASK + " camunda:priority='5'"))) {
+            assertThat(faults(model)).extracting(ModelFault::warning).containsExactly(true);
+        }
+    }
+
+    @Test
+    void lanes_and_annotations_are_drawings() {
+        String drawn = MODEL.replaceFirst(
+                        "<bpmn:startEvent",
+                        "<bpmn:laneSet id='Lanes'><bpmn:lane id='Lane' name='Equipo'/></bpmn:laneSet>$0")
+                .replace(
+                        "</bpmn:process>",
+                        "<bpmn:textAnnotation id='Note'><bpmn:text>${any.text()}</bpmn:text></bpmn:textAnnotation></bpmn:process>");
+
+        assertThat(faults(drawn)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"phase-consolidation, four phases", "legal-review, cannot have user tasks"})
+    void a_new_process_that_would_fail_is_rejected_with_the_way_to_add_steps(String id, String reason) {
+        byte[] copy = MODEL.replace("\"phase-strategy\"", "\"" + id + "\"").getBytes(UTF_8);
+
+        assertThat(new RegionModels(SHIPPED, new TreeMap<>(Map.of("bpmn/creation/" + id + ".bpmn", copy))).faults())
+                .singleElement()
+                .asString()
+                .contains(reason, "add the steps");
+    }
+
+    private static void assertErrorOnTask(String model) {
+        assertThat(faults(model))
+                .filteredOn(it -> !it.warning())
+                .extracting(ModelFault::element)
+                .containsExactly("UserTask_MapCluster");
+    }
+
+    private static String withMapping(String value) {
+        return insertInTask(
+                "</bpmn:documentation>",
+                "<bpmn:extensionElements><camunda:inputOutput><camunda:inputParameter name='note'>" + value
+                        + "</camunda:inputParameter></camunda:inputOutput></bpmn:extensionElements>");
+    }
+
+    private static String insertInTask(String after, String text) {
+        return new StringBuilder(MODEL)
+                .insert(MODEL.indexOf(after, MODEL.indexOf(TASK)) + after.length(), text)
+                .toString();
+    }
+
+    private static List<ModelFault> faults(String model) {
+        assertThat(model).isNotEqualTo(MODEL);
+        return new RegionModels(SHIPPED, new TreeMap<>(Map.of(FILE, model.getBytes(UTF_8)))).faults();
+    }
+}
