@@ -36,7 +36,8 @@ final class DueTimers {
         TimerDeclarationImpl declared = TimerDeclarationImpl.getDeclarationsForScope(activity.getEventScope())
                 .get(element);
         if (declared != null) {
-            declared.resolveAndSetDuedate(execution, timer, false);
+            // A duration counts from the creation of the timer, not from now.
+            declared.resolveAndSetDuedate(execution, timer, true);
             Date due = timer.getDuedate();
             if (due.after(ClockUtil.getCurrentTime())) {
                 throw new NotYetDue(due);
