@@ -120,7 +120,7 @@ class CorrectionReading {
                 .flatMap(it -> entries.ofTask(String.valueOf(it)))
                 .map(it -> forms.in(it.deployment(), it.form()))
                 .orElseGet(() -> forms.latest(name));
-        return form.schema().localised(texts.of(form.module(), locale()));
+        return form.schema().localised(texts.of(form, locale()));
     }
 
     /** "Actores 2 · Municipio" for a field of a row. */

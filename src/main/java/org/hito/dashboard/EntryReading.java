@@ -133,11 +133,7 @@ public class EntryReading {
         Locale locale = LocaleContextHolder.getLocale();
         DeployedForm form = forms.in(entry.deployment(), entry.form());
         return chosen(FormValues.of(
-                form.schema().localised(texts.of(form.module(), locale)),
-                entry.data(),
-                this::document,
-                messages,
-                locale));
+                form.schema().localised(texts.of(form, locale)), entry.data(), this::document, messages, locale));
     }
 
     /** The form keeps no words for choices that it was given with its task. */

@@ -175,7 +175,7 @@ public class LiveDiagram {
                         .map(it -> new Crumb(name(it), it == way.get(0) ? base : base + "/" + it.id()))
                         .toList(),
                 models.flowsWalked(node),
-                models.steps(node.definition(), LocaleContextHolder.getLocale()).stream()
+                models.stepsOf(node.definitionId(), LocaleContextHolder.getLocale()).stream()
                         .map(it -> new Line(
                                 it.id(),
                                 it.name(),
@@ -211,15 +211,15 @@ public class LiveDiagram {
         List<ProcessNode> way = way(life, process);
         ProcessNode node = way.get(way.size() - 1);
         var locale = LocaleContextHolder.getLocale();
-        boolean known = models.steps(node.definition(), locale).stream()
+        boolean known = models.stepsOf(node.definitionId(), locale).stream()
                 .anyMatch(it -> it.id().equals(element));
         if (!known) {
             throw new NotFound("problem.diagram-not-found");
         }
         return new Step(
-                models.label(node.definition(), element, locale),
+                models.label(node.definition(), node.definitionId(), element, locale),
                 state(life, node, element),
-                models.documentation(node.definition(), element, locale),
+                models.documentation(node.definitionId(), element, locale),
                 acts(life, tasks.at(node.id(), element)),
                 called(node, element)
                         .map(it -> new Crumb(name(it), life.base() + "/" + it.id()))
@@ -253,7 +253,7 @@ public class LiveDiagram {
     }
 
     private String name(ProcessNode node) {
-        return models.name(node.definition(), LocaleContextHolder.getLocale());
+        return models.label(node.definition(), node.definitionId(), node.definition(), LocaleContextHolder.getLocale());
     }
 
     private static String state(Life life, ProcessNode node, String element) {

@@ -19,7 +19,7 @@ public class ExecutorTurn {
     }
 
     /** @return whether it went through */
-    boolean run(String job) {
+    public boolean run(String job) {
         var configuration = (ProcessEngineConfigurationImpl) engine.getProcessEngineConfiguration();
         Context.setJobExecutorContext(new JobExecutorContext());
         try {

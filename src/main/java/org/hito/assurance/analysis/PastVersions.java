@@ -176,7 +176,7 @@ public class PastVersions {
     }
 
     private FormTexts texts(DeployedForm form) {
-        return texts.of(form.module(), locale());
+        return texts.of(form, locale());
     }
 
     /** Spanish stands in the diagram. */

@@ -127,8 +127,7 @@ public class ReadArrivalSheets {
     /** The form as it was drawn, which is Spanish, and in English. */
     private List<FormSchema> languages(TaskForms.Handed handed) {
         return List.of(
-                handed.form().schema(),
-                handed.form().schema().localised(formTexts.of(handed.form().module(), Locale.ENGLISH)));
+                handed.form().schema(), handed.form().schema().localised(formTexts.of(handed.form(), Locale.ENGLISH)));
     }
 
     private static int most(List<SheetPart> parts, List<String> row) {

@@ -25,6 +25,6 @@ public class FormTitles {
 
     public FormSchema schema(String deployment, String form) {
         DeployedForms.DeployedForm deployed = forms.in(deployment, form);
-        return deployed.schema().localised(texts.of(deployed.module(), LocaleContextHolder.getLocale()));
+        return deployed.schema().localised(texts.of(deployed, LocaleContextHolder.getLocale()));
     }
 }

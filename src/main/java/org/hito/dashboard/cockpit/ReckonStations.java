@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 
 import java.time.LocalDate;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,15 +49,14 @@ class ReckonStations {
     Map<UUID, List<Station>> of(List<Row> rows, List<TaskRow> open, List<Open> votes, Map<UUID, Next> sessions) {
         Map<UUID, List<TaskRow>> openBy =
                 open.stream().collect(groupingBy(it -> Objects.requireNonNull(it.initiative())));
-        StepsAhead steps = new StepsAhead();
+
         Stations stations = new Stations(pace.usual(), calendar, days);
         Function<Row, Progress> progress =
-                it -> progress(it, openBy.getOrDefault(it.id(), List.of()), votes, sessions.get(it.id()), steps);
+                it -> progress(it, openBy.getOrDefault(it.id(), List.of()), votes, sessions.get(it.id()));
         return rows.stream().collect(toMap(Row::id, it -> stations.of(it, progress.apply(it))));
     }
 
-    private Progress progress(
-            Row initiative, List<TaskRow> open, List<Open> votes, @Nullable Next session, StepsAhead steps) {
+    private Progress progress(Row initiative, List<TaskRow> open, List<Open> votes, @Nullable Next session) {
         Map<Phase, LocalDate> last = votes.stream()
                 .filter(it -> initiative.id().equals(it.initiative()) && it.phase() != null)
                 .collect(toMap(
@@ -71,22 +69,19 @@ class ReckonStations {
             return new Progress(0, 0, last, meets);
         }
         String model = "phase-" + phase.name().toLowerCase(Locale.ROOT);
-        int left = open.stream()
-                .filter(it -> it.process().equals(model))
-                .mapToInt(it -> steps.from(model, it.element()))
+        List<TaskRow> inPhase =
+                open.stream().filter(it -> it.process().equals(model)).toList();
+        int left = inPhase.stream()
+                .mapToInt(it ->
+                        models.ordinaryWay(it.processDefinition(), it.element()).size())
                 .max()
                 .orElse(0);
-        return new Progress(left, steps.from(model, null), last, meets);
-    }
-
-    /** Counts the tasks from a step to the end of its phase, each once for all initiatives of a page. */
-    private final class StepsAhead {
-
-        private final Map<String, Integer> counted = new HashMap<>();
-
-        int from(String model, @Nullable String element) {
-            return counted.computeIfAbsent(model + "#" + element, it -> models.ordinaryWay(model, element)
-                    .size());
-        }
+        int all = inPhase.stream()
+                .map(TaskRow::processDefinition)
+                .findFirst()
+                .or(() -> models.latestId(model))
+                .map(it -> models.ordinaryWay(it, null).size())
+                .orElse(0);
+        return new Progress(left, all, last, meets);
     }
 }

@@ -52,7 +52,7 @@ class WayToCouncil {
     Optional<Way> of(List<TaskRow> open, Set<String> mine) {
         Set<String> ahead = new LinkedHashSet<>();
         open.stream()
-                .map(it -> models.ordinaryWay(it.process(), it.element()))
+                .map(it -> models.ordinaryWay(it.processDefinition(), it.element()))
                 .sorted(Comparator.<List<String>>comparingInt(List::size).reversed())
                 .forEach(ahead::addAll);
         return ahead.stream().filter(SUBMIT::contains).findFirst().map(last -> new Way(last, lacks(open, mine, ahead)));
@@ -60,11 +60,14 @@ class WayToCouncil {
 
     /** What is open now, then what follows until it is submitted. */
     private List<Lack> lacks(List<TaskRow> open, Set<String> mine, Set<String> ahead) {
+        String definition = open.get(0).processDefinition();
         List<Lack> lacks = new ArrayList<>();
         for (TaskRow row : open) {
             if (!SUBMIT.contains(row.element())) {
                 lacks.add(new Lack(
-                        names.of(row), papers(row.form()), mine.contains(row.id()) ? "/tasks/" + row.id() : null));
+                        names.of(row),
+                        papers(definition, row.form()),
+                        mine.contains(row.id()) ? "/tasks/" + row.id() : null));
             }
         }
         Set<String> now = Set.copyOf(open.stream().map(TaskRow::element).toList());
@@ -72,31 +75,32 @@ class WayToCouncil {
         ahead.stream()
                 .takeWhile(it -> !SUBMIT.contains(it))
                 .filter(it -> !now.contains(it))
-                .map(it -> new Lack(models.label(open.get(0).process(), it, locale), papers(TaskRow.kebab(it)), null))
+                .map(it -> new Lack(
+                        models.label(open.get(0).process(), definition, it, locale),
+                        papers(definition, TaskRow.kebab(it)),
+                        null))
                 .forEach(lacks::add);
         return lacks;
     }
 
-    private record Papers(String form, String language) {}
+    private record Papers(String definition, String form, String language) {}
 
     /** The same steps are left in many initiatives. */
-    private List<String> papers(String form) {
-        return ReadOnce.read(new Papers(form, LocaleContextHolder.getLocale().getLanguage()), () -> askedBy(form));
+    private List<String> papers(String definition, String form) {
+        return ReadOnce.read(
+                new Papers(definition, form, LocaleContextHolder.getLocale().getLanguage()),
+                () -> askedBy(definition, form));
     }
 
-    private List<String> askedBy(String form) {
+    private List<String> askedBy(String definition, String form) {
         DeployedForms.DeployedForm deployed;
         try {
-            deployed = forms.latest(form);
+            deployed = forms.of(definition, form);
         } catch (NotFound anyOfSeveral) {
             // which step a returned phase takes up again is not known before
             return List.of();
         }
-        return deployed
-                .schema()
-                .localised(texts.of(deployed.module(), LocaleContextHolder.getLocale()))
-                .fields()
-                .stream()
+        return deployed.schema().localised(texts.of(deployed, LocaleContextHolder.getLocale())).fields().stream()
                 .flatMap(WayToCouncil::whole)
                 .filter(it -> it.files() != null && it.required())
                 .map(FormField::label)

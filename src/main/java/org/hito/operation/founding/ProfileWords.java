@@ -26,7 +26,7 @@ class ProfileWords {
     List<String> of(List<String> profile) {
         Locale locale = LocaleContextHolder.getLocale();
         DeployedForm form = forms.latest(FORM);
-        return form.schema().localised(texts.of(form.module(), locale)).field("profile").stream()
+        return form.schema().localised(texts.of(form, locale)).field("profile").stream()
                 .flatMap(it -> it.options().stream())
                 .filter(it -> profile.contains(it.value()))
                 .map(FormOption::label)

@@ -40,6 +40,11 @@ public class AllTexts extends ReloadableResourceBundleMessageSource {
         return super.resolveCodeWithoutArguments(code, locale);
     }
 
+    /** The text that comes with Hito, whatever a region has put before it. */
+    public @Nullable String shipped(String code, Locale locale) {
+        return super.resolveCodeWithoutArguments(code, locale);
+    }
+
     /**
      * Keys of the texts that have the word in this language.
      *

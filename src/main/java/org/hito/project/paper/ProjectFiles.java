@@ -92,7 +92,7 @@ class ProjectFiles {
     private void submitted(FormEntry entry, Map<String, String> uses) {
         Locale locale = LocaleContextHolder.getLocale();
         DeployedForms.DeployedForm form = forms.in(entry.deployment(), entry.form());
-        String use = form.schema().localised(texts.of(form.module(), locale)).title();
+        String use = form.schema().localised(texts.of(form, locale)).title();
         FormData.check(form.schema(), entry.data(), entry.data(), FormData.Mode.DRAFT).documents().stream()
                 .map(FormOutcome.NamedDocument::id)
                 .forEach(it -> uses.putIfAbsent(it, use));

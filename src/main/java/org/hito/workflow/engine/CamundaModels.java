@@ -6,12 +6,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.impl.RepositoryServiceImpl;
+import org.camunda.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
 import org.camunda.bpm.engine.impl.pvm.PvmActivity;
-import org.camunda.bpm.engine.impl.pvm.ReadOnlyProcessDefinition;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
@@ -20,7 +19,6 @@ import org.camunda.bpm.model.bpmn.instance.Documentation;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.hito.platform.ReadOnce;
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
 /** Spanish stands in the model, other languages in {@code i18n/models_*} by process and element id. */
@@ -30,7 +28,7 @@ class CamundaModels implements Models {
     private static final String NAME = "name";
 
     private final RepositoryServiceImpl repository;
-    private final MessageSource messages;
+    private final DeployedTexts texts;
     private final Map<String, BpmnModelInstance> models = new ConcurrentHashMap<>();
 
     /** In the language of the model, by definition: finding the places of shapes takes the engine's library long. */
@@ -39,11 +37,11 @@ class CamundaModels implements Models {
     private final Map<String, List<String>> ways = new ConcurrentHashMap<>();
 
     /** As the engine runs them, by definition: they know what their steps are called, and no file is read again for it. */
-    private final Map<String, ReadOnlyProcessDefinition> running = new ConcurrentHashMap<>();
+    private final Map<String, ProcessDefinitionEntity> running = new ConcurrentHashMap<>();
 
-    CamundaModels(RepositoryService repository, MessageSource messages) {
+    CamundaModels(RepositoryService repository, DeployedTexts texts) {
         this.repository = (RepositoryServiceImpl) repository;
-        this.messages = messages;
+        this.texts = texts;
     }
 
     @Override
@@ -58,7 +56,7 @@ class CamundaModels implements Models {
 
     private String xml(ProcessDefinition definition, Locale locale) {
         BpmnModelInstance model = model(definition);
-        return Bpmn.convertToString(spanish(locale) ? model : translated(model.clone(), definition.getKey(), locale));
+        return Bpmn.convertToString(spanish(locale) ? model : translated(model.clone(), definition.getId(), locale));
     }
 
     @Override
@@ -78,98 +76,130 @@ class CamundaModels implements Models {
 
     @Override
     public String label(String process, String elementId, Locale locale) {
-        String translated = spanish(locale) ? null : text(process + "." + elementId, locale);
-        return translated != null
-                ? translated
-                : latest(process)
-                        .map(definition -> named(definition.getId(), elementId))
-                        .orElse(elementId);
+        return latestId(process)
+                .map(id -> label(process, lastWith(id, elementId), elementId, locale))
+                .orElse(elementId);
+    }
+
+    /** The history still names steps that the latest version has removed. */
+    private String lastWith(String latest, String elementId) {
+        if (has(latest, elementId)) {
+            return latest;
+        }
+        String process = deployed(latest).getKey();
+        List<ProcessDefinition> versions = deployed(latest).getVersion() == 1
+                ? List.of()
+                : ReadOnce.read(new Versions(process), () -> repository
+                        .createProcessDefinitionQuery()
+                        .processDefinitionKey(process)
+                        .orderByProcessDefinitionVersion()
+                        .desc()
+                        .list());
+        return versions.stream()
+                .map(ProcessDefinition::getId)
+                .filter(id -> has(id, elementId))
+                .findFirst()
+                .orElse(latest);
+    }
+
+    private record Versions(String process) {}
+
+    private boolean has(String definitionId, String elementId) {
+        return deployed(definitionId).findActivity(elementId) != null
+                || element(model(definitionId), elementId).isPresent();
     }
 
     @Override
     public String label(String process, String processDefinitionId, String elementId, Locale locale) {
-        String translated = spanish(locale) ? null : text(process + "." + elementId, locale);
-        return translated != null ? translated : named(processDefinitionId, elementId);
+        return labelIn(processDefinitionId, elementId, locale);
+    }
+
+    private String labelIn(String definitionId, String elementId, Locale locale) {
+        String translated = translation(definitionId, elementId, locale);
+        return translated != null ? translated : named(definitionId, elementId);
     }
 
     @Override
     public String name(String process, Locale locale) {
-        String translated = spanish(locale) ? null : text(process, locale);
-        return translated != null ? translated : label(process, process, Locale.ROOT);
+        return label(process, process, locale);
     }
 
     @Override
-    public String documentation(String process, String elementId, Locale locale) {
-        String translated = spanish(locale) ? null : text(process + "." + elementId + ".documentation", locale);
+    public String documentation(String processDefinitionId, String elementId, Locale locale) {
+        String translated = translation(processDefinitionId, elementId + ".documentation", locale);
         return translated != null
                 ? translated
-                : element(process, elementId).map(CamundaModels::documented).orElse("");
+                : element(model(processDefinitionId), elementId)
+                        .map(CamundaModels::documented)
+                        .orElse("");
     }
 
     @Override
     public List<Step> steps(String process, Locale locale) {
-        return latest(process)
-                .map(definition -> steps.computeIfAbsent(definition.getId(), id -> ModelSteps.of(model(id))).stream()
-                        .map(it -> new Step(
-                                it.id(), label(process, definition.getId(), it.id(), locale), it.kind(), it.calls()))
-                        .toList())
-                .orElse(List.of());
+        return latestId(process).map(id -> stepsOf(id, locale)).orElse(List.of());
     }
 
     @Override
-    public List<Next> following(String process, String elementId, Locale locale) {
-        return ahead(process, elementId, locale, ModelSteps::following);
+    public List<Step> stepsOf(String processDefinitionId, Locale locale) {
+        return steps.computeIfAbsent(processDefinitionId, id -> ModelSteps.of(model(id))).stream()
+                .map(it -> new Step(it.id(), labelIn(processDefinitionId, it.id(), locale), it.kind(), it.calls()))
+                .toList();
     }
 
     @Override
-    public List<Next> ends(String process, String elementId, Locale locale) {
-        return ahead(process, elementId, locale, ModelSteps::ends);
+    public int version(String processDefinitionId) {
+        return deployed(processDefinitionId).getVersion();
     }
 
-    private List<Next> ahead(
-            String process,
-            String elementId,
-            Locale locale,
-            BiFunction<BpmnModelInstance, String, List<ModelSteps.Ahead>> way) {
-        return latest(process)
-                .map(definition -> way.apply(model(definition), elementId).stream()
-                        .map(it -> new Next(
-                                label(process, definition.getId(), it.element(), locale),
-                                it.answer() == null ? null : answered(process, definition, it.answer(), locale)))
-                        .toList())
-                .orElse(List.of());
+    @Override
+    public Optional<String> latestId(String process) {
+        return latest(process).map(ProcessDefinition::getId);
+    }
+
+    @Override
+    public List<Next> following(String processDefinitionId, String elementId, Locale locale) {
+        return labelled(processDefinitionId, ModelSteps.following(model(processDefinitionId), elementId), locale);
+    }
+
+    @Override
+    public List<Next> ends(String processDefinitionId, String elementId, Locale locale) {
+        return labelled(processDefinitionId, ModelSteps.ends(model(processDefinitionId), elementId), locale);
+    }
+
+    private List<Next> labelled(String definitionId, List<ModelSteps.Ahead> ahead, Locale locale) {
+        return ahead.stream()
+                .map(it -> new Next(
+                        labelIn(definitionId, it.element(), locale),
+                        it.answer() == null ? null : answered(definitionId, it.answer(), locale)))
+                .toList();
     }
 
     /** An answer with its question, since the person before a task has not read the diagram. */
-    private String answered(String process, ProcessDefinition definition, String flow, Locale locale) {
-        SequenceFlow way = model(definition).getModelElementById(flow);
+    private String answered(String definitionId, String flow, Locale locale) {
+        SequenceFlow way = model(definitionId).getModelElementById(flow);
         String question = way.getSource().getName() == null
                 ? ""
-                : label(process, definition.getId(), way.getSource().getId(), locale) + " ";
-        return question + label(process, definition.getId(), flow, locale);
+                : labelIn(definitionId, way.getSource().getId(), locale) + " ";
+        return question + labelIn(definitionId, flow, locale);
     }
 
     @Override
-    public List<String> ordinaryWay(String process, @Nullable String elementId) {
-        return latest(process)
-                .map(definition -> ways.computeIfAbsent(
-                        definition.getId() + "#" + elementId,
-                        key -> ModelSteps.ordinaryWay(model(definition), elementId)))
-                .orElse(List.of());
+    public List<String> ordinaryWay(String processDefinitionId, @Nullable String elementId) {
+        return ways.computeIfAbsent(
+                processDefinitionId + "#" + elementId,
+                key -> ModelSteps.ordinaryWay(model(processDefinitionId), elementId));
     }
 
     @Override
     public List<String> flowsWalked(Processes.ProcessNode node) {
-        return latest(node.definition())
-                .map(definition -> ModelSteps.flowsWalked(model(definition), node))
-                .orElse(List.of());
+        return ModelSteps.flowsWalked(model(node.definitionId()), node);
     }
 
-    private BpmnModelInstance translated(BpmnModelInstance copy, String process, Locale locale) {
+    private BpmnModelInstance translated(BpmnModelInstance copy, String definitionId, Locale locale) {
         for (BaseElement element : copy.getModelElementsByType(BaseElement.class)) {
             String name = element.getId() == null || element.getAttributeValue(NAME) == null
                     ? null
-                    : text(element.getId().equals(process) ? process : process + "." + element.getId(), locale);
+                    : translation(definitionId, element.getId(), locale);
             if (name != null) {
                 element.setAttributeValue(NAME, name);
             }
@@ -177,8 +207,9 @@ class CamundaModels implements Models {
         return copy;
     }
 
-    private Optional<BaseElement> element(String process, String elementId) {
-        return latest(process).map(this::model).flatMap(model -> element(model, elementId));
+    private ProcessDefinitionEntity deployed(String definitionId) {
+        return running.computeIfAbsent(
+                definitionId, id -> (ProcessDefinitionEntity) repository.getDeployedProcessDefinition(id));
     }
 
     private static Optional<BaseElement> element(BpmnModelInstance model, String elementId) {
@@ -187,8 +218,7 @@ class CamundaModels implements Models {
     }
 
     private String named(String definitionId, String elementId) {
-        PvmActivity step = running.computeIfAbsent(definitionId, repository::getDeployedProcessDefinition)
-                .findActivity(elementId);
+        PvmActivity step = deployed(definitionId).findActivity(elementId);
         return step != null && step.getProperty(NAME) instanceof String name
                 ? name
                 : element(model(definitionId), elementId)
@@ -239,8 +269,10 @@ class CamundaModels implements Models {
                 .orElse("");
     }
 
-    private @Nullable String text(String key, Locale locale) {
-        return messages.getMessage(key, null, null, locale);
+    private @Nullable String translation(String definitionId, String key, Locale locale) {
+        ProcessDefinition definition = deployed(definitionId);
+        String process = definition.getKey();
+        return texts.find(definition.getDeploymentId(), key.equals(process) ? process : process + "." + key, locale);
     }
 
     private static boolean spanish(Locale locale) {

@@ -30,7 +30,7 @@ public interface Models {
     /** What one version of a model says, in the language in which it was drawn; nothing if there never was one. */
     java.util.List<Part> outline(String process, int version);
 
-    /** What an element is called; its id where it has no label. */
+    /** The label of an element in the newest version that has it, or else its id. */
     String label(String process, String elementId, Locale locale);
 
     /** What an element is called in the version of the process that an instance runs with. */
@@ -60,6 +60,15 @@ public interface Models {
     /** The steps of the latest version, in the order of the diagram. */
     java.util.List<Step> steps(String process, Locale locale);
 
+    /** The steps of one version. */
+    java.util.List<Step> stepsOf(String processDefinitionId, Locale locale);
+
+    /** The version number by which {@link #xml} finds a definition. */
+    int version(String processDefinitionId);
+
+    /** The id of the definition that a new instance would follow. */
+    Optional<String> latestId(String process);
+
     /**
      * A step that people do next.
      *
@@ -68,21 +77,21 @@ public interface Models {
     record Next(String name, @org.jspecify.annotations.Nullable String when) {}
 
     /** The tasks and calls that come next after an element, past gateways and automatic steps; none at the end. */
-    java.util.List<Next> following(String process, String elementId, Locale locale);
+    java.util.List<Next> following(String processDefinitionId, String elementId, Locale locale);
 
     /** The ends that answers lead to from an element without anybody doing anything more. */
-    java.util.List<Next> ends(String process, String elementId, Locale locale);
+    java.util.List<Next> ends(String processDefinitionId, String elementId, Locale locale);
 
     /**
      * Ids of the tasks from an element to the end, itself included, if every question is answered as it usually is.
      *
      * @param elementId of an element, or null for the beginning
      */
-    java.util.List<String> ordinaryWay(String process, @org.jspecify.annotations.Nullable String elementId);
+    java.util.List<String> ordinaryWay(String processDefinitionId, @org.jspecify.annotations.Nullable String elementId);
 
     /** Ids of the flows on which a token went. */
     java.util.List<String> flowsWalked(Processes.ProcessNode node);
 
     /** What the documentation of an element tells the person doing it; empty text where there is none. */
-    String documentation(String process, String elementId, Locale locale);
+    String documentation(String processDefinitionId, String elementId, Locale locale);
 }

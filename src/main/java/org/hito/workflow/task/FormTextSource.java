@@ -2,7 +2,11 @@ package org.hito.workflow.task;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import org.hito.form.FormTexts;
+import org.hito.workflow.engine.DeployedForms.DeployedForm;
+import org.hito.workflow.engine.DeployedTexts;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
@@ -10,18 +14,26 @@ import org.springframework.stereotype.Component;
 @Component
 public class FormTextSource {
 
+    private final DeployedTexts texts;
     private final MessageSource messages;
 
-    FormTextSource(MessageSource messages) {
+    FormTextSource(DeployedTexts texts, MessageSource messages) {
+        this.texts = texts;
         this.messages = messages;
     }
 
-    /** @param module folder of the form below {@code forms/} */
+    /** The texts as of the form's own deployment. */
+    public FormTexts of(DeployedForm form, Locale locale) {
+        return in(form.module(), key -> texts.find(form.deployment(), key, locale));
+    }
+
+    /** Today's texts of the forms in a folder below {@code forms/}. */
     public FormTexts of(String module, Locale locale) {
-        if (locale.getLanguage().equals("es")) {
-            return key -> Optional.empty();
-        }
-        return key -> Optional.ofNullable(
-                messages.getMessage(key.startsWith(module + ".") ? key : module + "." + key, null, null, locale));
+        return in(
+                module, key -> locale.getLanguage().equals("es") ? null : messages.getMessage(key, null, null, locale));
+    }
+
+    private static FormTexts in(String module, Function<String, @Nullable String> lookup) {
+        return key -> Optional.ofNullable(lookup.apply(key.startsWith(module + ".") ? key : module + "." + key));
     }
 }

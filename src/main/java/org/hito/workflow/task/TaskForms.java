@@ -299,7 +299,7 @@ public class TaskForms {
         Locale locale = LocaleContextHolder.getLocale();
         return translated.computeIfAbsent(
                 form.deployment() + "/" + form.schema().id() + "/" + locale.getLanguage(),
-                key -> form.schema().localised(texts.of(form.module(), locale)));
+                key -> form.schema().localised(texts.of(form, locale)));
     }
 
     /** What was entered in this form before stays; what a newer version no longer asks and boxes without tick are left out. */

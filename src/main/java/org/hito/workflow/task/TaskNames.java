@@ -37,6 +37,6 @@ public class TaskNames {
 
     private String title(TaskRow row, Locale locale) {
         DeployedForm form = forms.of(row.processDefinition(), row.form());
-        return form.schema().localised(texts.of(form.module(), locale)).title();
+        return form.schema().localised(texts.of(form, locale)).title();
     }
 }

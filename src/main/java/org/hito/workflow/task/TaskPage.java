@@ -52,7 +52,12 @@ public class TaskPage {
 
     /** Where in the diagram the task stands. */
     public record Place(
-            String process, List<String> active, List<String> finished, List<String> flows, List<Line> steps) {}
+            String process,
+            int version,
+            List<String> active,
+            List<String> finished,
+            List<String> flows,
+            List<Line> steps) {}
 
     /** A step that people do, in the order of the diagram: DONE, ACTIVE or OPEN. */
     public record Line(String name, String state) {}
@@ -87,7 +92,7 @@ public class TaskPage {
                 myTasks.view(id),
                 state(row),
                 holder(row),
-                models.documentation(row.process(), row.element(), LocaleContextHolder.getLocale()),
+                models.documentation(row.processDefinition(), row.element(), LocaleContextHolder.getLocale()),
                 next(row),
                 task.draftSavedAt(),
                 asides.stream()
@@ -104,8 +109,8 @@ public class TaskPage {
     private List<Models.Next> next(TaskRow row) {
         Locale locale = LocaleContextHolder.getLocale();
         return Stream.concat(
-                        models.following(row.process(), row.element(), locale).stream(),
-                        models.ends(row.process(), row.element(), locale).stream())
+                        models.following(row.processDefinition(), row.element(), locale).stream(),
+                        models.ends(row.processDefinition(), row.element(), locale).stream())
                 .toList();
     }
 
@@ -125,10 +130,11 @@ public class TaskPage {
                 .orElse(List.of());
         return new Place(
                 row.process(),
+                models.version(row.processDefinition()),
                 active,
                 finished,
                 node.map(models::flowsWalked).orElse(List.of()),
-                models.steps(row.process(), LocaleContextHolder.getLocale()).stream()
+                models.stepsOf(row.processDefinition(), LocaleContextHolder.getLocale()).stream()
                         .filter(it -> it.kind().human())
                         .map(it -> new Line(
                                 it.name(),

@@ -74,7 +74,7 @@ class BallotBox {
     private FormSchema form(String id) {
         DeployedForms.DeployedForm form = forms.latest(id);
         Locale locale = LocaleContextHolder.getLocale();
-        return form.schema().localised(texts.of(form.module(), locale));
+        return form.schema().localised(texts.of(form, locale));
     }
 
     /** What the seat has said so far, as the form takes it. */

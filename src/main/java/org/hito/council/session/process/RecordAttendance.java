@@ -88,7 +88,7 @@ public class RecordAttendance implements InputCommand<SessionContext, SentForm, 
         FormPrefill prefill = handler.prefill(session);
         ObjectNode data = Objects.requireNonNull(prefill.data());
         FormSchema schema = form.schema()
-                .localised(texts.of(form.module(), LocaleContextHolder.getLocale()))
+                .localised(texts.of(form, LocaleContextHolder.getLocale()))
                 .withOptions(prefill.options());
         int rows = data.path("seats").size();
         return new Form(rows == 0 ? schema : schema.withRows("seats", rows), data);

@@ -141,7 +141,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, SentForm, N
     private Handed handed(AgendaPoint point, List<SessionSeat> seats) {
         DeployedForms.DeployedForm form = forms.latest(FORM);
         Choice choice = choice(point);
-        FormSchema asked = form.schema().localised(texts.of(form.module(), LocaleContextHolder.getLocale()));
+        FormSchema asked = form.schema().localised(texts.of(form, LocaleContextHolder.getLocale()));
         FormSchema schema = choice == null
                 ? votes.offered(votes.offered(asked, point.item(), "everybody"), point.item(), "hands.vote")
                 : among(asked, rounds.last(point.item()).map(Round::choice).orElseThrow());

@@ -1,0 +1,58 @@
+package org.hito.workflow.engine;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.camunda.bpm.engine.RepositoryService;
+import org.hito.platform.web.AllTexts;
+import org.hito.workflow.region.RegionModels;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** The English texts of models and forms as of one deployment, so that running work keeps its texts when a region changes them. */
+@Component
+public class DeployedTexts {
+
+    private final Map<String, Map<String, String>> regional = new ConcurrentHashMap<>();
+    private final RepositoryService repository;
+    private final AllTexts texts;
+
+    DeployedTexts(RepositoryService repository, AllTexts texts) {
+        this.repository = repository;
+        this.texts = texts;
+    }
+
+    /** Null if the reader gets the Spanish text, which is in the model or form itself. */
+    public @Nullable String find(String deployment, String key, Locale locale) {
+        if (locale.getLanguage().equals("es")) {
+            return null;
+        }
+        String own = locale.getLanguage().equals("en") ? regional(deployment).get(key) : null;
+        if (own == null) {
+            return texts.shipped(key, locale);
+        }
+        return own.isEmpty() ? null : own;
+    }
+
+    /** Loads outside the map's lock, because a thread that waits for it may hold the last database connection. */
+    private Map<String, String> regional(String deployment) {
+        Map<String, String> known = regional.get(deployment);
+        if (known == null) {
+            known = load(deployment);
+            regional.put(deployment, known);
+        }
+        return known;
+    }
+
+    private Map<String, String> load(String deployment) {
+        SortedMap<String, byte[]> files = DeployedRegion.files(repository, deployment);
+        try {
+            return files.isEmpty() ? Map.of() : new RegionModels(ModelDeployment.models(), files).english();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package org.hito.workflow.engine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.camunda.bpm.engine.ManagementService;
+import org.camunda.bpm.engine.RepositoryService;
+import org.camunda.bpm.engine.TaskService;
+import org.camunda.bpm.engine.runtime.Job;
+import org.camunda.bpm.engine.task.Task;
+import org.hito.admin.ExecutorTurn;
+import org.hito.creation.phase.CreationScene;
+import org.hito.platform.MovableClock;
+import org.hito.platform.startup.StartupRefused;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.hito.workflow.region.RegionModels;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.MockMvc;
+
+/** What happens to running work and to a start when a region's models change. */
+@HitoTest(properties = "hito.test.alone=region-models")
+class ChangedModelsIT {
+
+    private static final String MODEL = "bpmn/creation/phase-mobilisation.bpmn";
+    private static final String STEP = "UserTask_FormulateHypothesis";
+
+    @Autowired
+    ModelDeployment deployment;
+
+    @Autowired
+    RepositoryService repository;
+
+    @Autowired
+    ManagementService management;
+
+    @Autowired
+    TaskService tasks;
+
+    @Autowired
+    CreationScene creation;
+
+    @Autowired
+    ExecutorTurn executor;
+
+    @Autowired
+    MovableClock clock;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @AfterEach
+    void restoreShippedModels() throws IOException {
+        // Deployments are ordered by time, so none may be dated in the future.
+        clock.release();
+        deployment.deploy(ModelDeployment.models());
+        deployment.start();
+    }
+
+    @Test
+    void running_work_shows_the_diagram_steps_and_texts_of_its_own_version() throws IOException {
+        deploy(
+                shipped().replace("Formular la hipótesis", "Plantear la apuesta"),
+                Map.of(
+                        "i18n/models_en.properties",
+                        "phase-mobilisation.%1$s=State the bet\nphase-mobilisation.%1$s.documentation=Earlier help"
+                                .formatted(STEP),
+                        "i18n/forms_en.properties",
+                        "creation.formulate-hypothesis=Earlier form"));
+        CreationScene.Stage stage = creation.registered();
+        Task task = task(stage);
+        String xml = "/models/phase-mobilisation?version="
+                + repository.getProcessDefinition(task.getProcessDefinitionId()).getVersion();
+        String diagram = "/initiatives/" + stage.initiative() + "/diagram/" + task.getProcessInstanceId();
+
+        deploy(shipped().replace(STEP, "UserTask_Replacement").replace("Valorar el entorno", "Paso nuevo"), Map.of());
+
+        assertThat(page(stage, diagram, "es"))
+                .contains("Plantear la apuesta", xml)
+                .doesNotContain("Paso nuevo");
+        assertThat(page(stage, diagram + "/steps/" + STEP, "en")).contains("State the bet", "Earlier help");
+        assertThat(page(stage, "/tasks/" + task.getId(), "en"))
+                .contains("State the bet", "Earlier help", xml)
+                .doesNotContain("Paso nuevo");
+        assertThat(page(stage, xml, "en")).contains("State the bet");
+        assertThat(Answer.of(
+                        mvc,
+                        200,
+                        get("/api/tasks/" + task.getId() + "/form")
+                                .header("Accept-Language", "en")
+                                .with(as.person(stage.director()))))
+                .contains("Earlier form");
+        creation.work(stage);
+        assertThat(page(stage, "/initiatives/" + stage.initiative() + "/history", "es"))
+                .contains("Plantear la apuesta");
+    }
+
+    @Test
+    void an_error_in_deployed_models_is_shown_and_only_a_new_one_stops_the_start(@TempDir Path folder)
+            throws IOException {
+        String faulty = shipped().replace("id=\"" + STEP + "\"", "id=\"" + STEP + "\" camunda:candidateUsers=\"ana\"");
+        deploy(faulty, Map.of());
+
+        deployment.start();
+        assertThat(Answer.of(mvc, 200, get("/setup-warnings").with(as.visitor("admin"))))
+                .contains(MODEL, STEP, "candidateUsers");
+
+        Files.createDirectories(folder.resolve(MODEL).getParent());
+        Files.writeString(folder.resolve(MODEL), faulty);
+        RegionSource source = new RegionSource(folder.toString(), repository);
+        assertThat(source.with(ModelDeployment.models()).together().get(MODEL))
+                .asString(UTF_8)
+                .isEqualTo(faulty);
+
+        Files.writeString(folder.resolve(MODEL), faulty.replace("${!checksMet}", "${now()}"));
+        assertThatThrownBy(() -> source.with(ModelDeployment.models()))
+                .isInstanceOf(StartupRefused.class)
+                .hasMessageContaining("now()")
+                .hasMessageNotContaining("candidateUsers");
+    }
+
+    @Test
+    void a_duration_counts_from_when_its_timer_was_set() throws IOException {
+        String timer =
+                """
+                <bpmn:boundaryEvent id="Timeout" attachedToRef="UserTask_FormulateHypothesis">
+                  <bpmn:timerEventDefinition><bpmn:timeDuration>P2D</bpmn:timeDuration></bpmn:timerEventDefinition>
+                </bpmn:boundaryEvent>
+                <bpmn:sequenceFlow id="Flow_Timeout" sourceRef="Timeout" targetRef="UserTask_AssessEnvironment" />
+                """;
+        deploy(shipped().replace("</bpmn:process>", timer + "</bpmn:process>"), Map.of());
+        CreationScene.Stage stage = creation.registered();
+        Job job = management.createJobQuery().activityId("Timeout").singleResult();
+
+        clock.advance(Duration.ofDays(1));
+        assertThat(executor.run(job.getId())).isFalse();
+        clock.advance(Duration.ofHours(25));
+        assertThat(executor.run(job.getId())).isTrue();
+
+        assertThat(task(stage).getTaskDefinitionKey()).isEqualTo("UserTask_AssessEnvironment");
+    }
+
+    private static String shipped() throws IOException {
+        return new String(ModelDeployment.models().get(MODEL), UTF_8);
+    }
+
+    private void deploy(String model, Map<String, String> translations) throws IOException {
+        SortedMap<String, byte[]> region = new TreeMap<>(Map.of(MODEL, model.getBytes(UTF_8)));
+        translations.forEach((name, content) -> region.put(name, content.getBytes(UTF_8)));
+        deployment.deploy(new RegionModels(ModelDeployment.models(), region).together());
+    }
+
+    private Task task(CreationScene.Stage stage) {
+        return tasks.createTaskQuery()
+                .processInstanceBusinessKey(stage.initiative().toString())
+                .singleResult();
+    }
+
+    private String page(CreationScene.Stage stage, String path, String language) {
+        return Answer.of(mvc, 200, get(path).param("lang", language).with(as.visitor(stage.director())));
+    }
+}
