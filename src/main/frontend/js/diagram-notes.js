@@ -1,7 +1,9 @@
+import { getBBox } from "diagram-js/lib/util/Elements";
+
 /** Writes notes beside steps of a diagram, each where it covers the least: names and steps first, then lines. */
 export function write(viewer, place) {
   const registry = viewer.get("elementRegistry");
-  const notes = [...place.querySelectorAll("[data-note]")].filter((note) => registry.get(note.dataset.note));
+  const notes = [...place.querySelectorAll("[data-note]")].filter((note) => registry.get(note.dataset.note)?.parent);
   if (!notes.length) {
     return () => {};
   }
@@ -25,7 +27,7 @@ export function write(viewer, place) {
     first.forEach((id) => overlays.remove(id));
     const others = [];
     notes.forEach((note, at) => {
-      const step = registry.get(note.dataset.note);
+      const step = getBBox(registry.get(note.dataset.note));
       const best = spots(step, sizes[at])
         .map((spot) => ({ ...spot, covers: 100 * covered(spot.box, [...taken, ...others]) + covered(spot.box, lines) }))
         .reduce((one, other) => (other.covers < one.covers ? other : one));

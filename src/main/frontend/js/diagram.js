@@ -54,7 +54,7 @@ function mark(viewer, place) {
     overlays.add(id, "token", { position: { top: -9, left: -9 }, html: element("span", "token") });
   }
   for (const note of place.querySelectorAll("[data-note]")) {
-    if (registry.get(note.dataset.note)) {
+    if (registry.get(note.dataset.note)?.parent) {
       canvas.addMarker(note.dataset.note, note.dataset.marker);
     }
   }
@@ -111,7 +111,7 @@ function fit(viewer, place) {
   const scale = 0.96 * Math.min(1, outer.width / inner.width, outer.height / inner.height);
   const noted = [...place.querySelectorAll("[data-note]:not(.is-passed)")].map((note) => note.dataset.note);
   const last = ids(place.dataset.finished).slice(-1);
-  const [active] = [...ids(place.dataset.active), ...noted, ...last].map((id) => viewer.get("elementRegistry").get(id)).filter(Boolean);
+  const [active] = [...ids(place.dataset.active), ...noted, ...last].map((id) => viewer.get("elementRegistry").get(id)).filter((shape) => shape?.width);
   if (scale < 0.45 && active && outer.width < 720) {
     centre(canvas, active, outer, 0.8);
   } else {
