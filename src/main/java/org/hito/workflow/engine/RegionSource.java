@@ -1,5 +1,6 @@
 package org.hito.workflow.engine;
 
+import org.springframework.context.i18n.LocaleContextHolder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
@@ -60,7 +61,7 @@ class RegionSource implements RegionProblems {
                 .collect(Collectors.groupingBy(
                         ModelFault::file,
                         TreeMap::new,
-                        Collectors.mapping(it -> (it.element() + " " + it.mend()).strip(), Collectors.joining(". "))))
+                        Collectors.mapping(it -> (it.element() + " " + it.message(LocaleContextHolder.getLocale())).strip(), Collectors.joining(" "))))
                 .entrySet()
                 .stream()
                 .map(it -> new Problem(it.getKey(), it.getValue()))

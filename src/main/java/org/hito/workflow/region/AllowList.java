@@ -43,7 +43,7 @@ final class AllowList {
     private static final Set<String> CODE = Set.of(
             "scriptTask",
             "sendTask",
-            "businessRuleTask",
+            
             "language",
             "camunda.script",
             "camunda.resource",
@@ -134,24 +134,18 @@ final class AllowList {
     }
 
     private void unlisted(Node node, String id, boolean warn) {
-        String shown = "'" + node.getNodeName() + "'";
+        String shown = node.getNodeName();
         if (CODE.contains(name(node))) {
-            faults.add(new ModelFault(file, id, shown + " is not run; remove it, or use one of Hito's service tasks"));
+            faults.add(ModelFault.error(file, id, "code", shown));
         } else if (CANDIDATE_USERS.contains(name(node))) {
-            faults.add(new ModelFault(
-                    file, id, shown + " would block the task; name a role under 'Candidate groups' instead"));
+            faults.add(ModelFault.error(file, id, "candidate-users", shown));
         } else if (warn) {
-            faults.add(new ModelFault(file, id, shown + " is not supported and may have no effect; remove it", true));
+            faults.add(ModelFault.warning(file, id, "unsupported", shown));
         }
     }
 
     private void rejectExpression(String id, String text) {
-        faults.add(new ModelFault(
-                file,
-                id,
-                "'" + text
-                        + "' is not a permitted expression; use comparisons, and, or, not, constants and these variables: "
-                        + expressions.variables()));
+        faults.add(ModelFault.error(file, id, "expression", text, expressions.variables()));
     }
 
     /** Leaves out the defaults that the parser adds from the schema. */

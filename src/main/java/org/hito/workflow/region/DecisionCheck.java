@@ -26,28 +26,27 @@ final class DecisionCheck {
         try {
             table = Dmn.readModelFromStream(new ByteArrayInputStream(content));
         } catch (RuntimeException unreadable) {
-            faults.add(new ModelFault(file, "", "is no DMN; open it in Camunda Modeler and save it again"));
+            faults.add(ModelFault.error(file, "", "dmn-unreadable"));
             return;
         }
         Collection<Decision> decisions = table.getModelElementsByType(Decision.class);
         String id = file.substring(file.lastIndexOf('/') + 1).replace(".dmn", "");
         if (decisions.size() != 1 || !id.equals(decisions.iterator().next().getId())) {
-            faults.add(new ModelFault(file, "", "holds one decision, whose id is the name of the file: " + id));
+            faults.add(ModelFault.error(file, "", "dmn-id", id));
         }
         if (standard == null) {
-            faults.add(new ModelFault(file, "", "is asked by nothing; replace one of the tables of Hito, by its name"));
+            faults.add(ModelFault.error(file, "", "dmn-unused"));
             return;
         }
         DmnModelInstance before = Dmn.readModelFromStream(new ByteArrayInputStream(standard));
         List<String> columns = columns(before);
         if (!columns(table).equals(columns)) {
-            faults.add(new ModelFault(file, "", "change rules only; its columns are " + String.join(", ", columns)));
+            faults.add(ModelFault.error(file, "", "dmn-columns", String.join(", ", columns)));
         }
         Set<String> gone = answers(before);
         gone.removeAll(answers(table));
         if (!gone.isEmpty()) {
-            faults.add(new ModelFault(
-                    file, "", "no rule answers " + String.join(", ", gone) + " any more, and the method asks for it"));
+            faults.add(ModelFault.error(file, "", "dmn-results", String.join(", ", gone)));
         }
     }
 

@@ -76,10 +76,7 @@ final class EnglishOfRegion {
                 .sorted()
                 .forEach(
                         it -> faults.add(
-                                new ModelFault(
-                                        "i18n",
-                                        it,
-                                        "names no text of the models and forms in this folder; keys are written as in src/docs/forms.md")));
+                                ModelFault.error("i18n", it, "translation-key")));
     }
 
     private void model(byte[] content) {

@@ -46,11 +46,11 @@ final class FormCheck {
         try {
             form = FormSchema.read(file, new String(content, StandardCharsets.UTF_8));
         } catch (FormSchemaRefused refused) {
-            refused.problems().forEach(it -> faults.add(new ModelFault(file, it.field(), it.reason())));
+            refused.problems().forEach(it -> faults.add(ModelFault.error(file, it.field(), "form", it.reason())));
             return;
         }
         if (!file.endsWith("/" + form.id() + ".form")) {
-            faults.add(new ModelFault(file, "", "its id is '" + form.id() + "'; id and name of the file are the same"));
+            faults.add(ModelFault.error(file, "", "form-id", form.id()));
         }
         if (standard != null) {
             replaces(file, form, FormSchema.read(file, new String(standard, StandardCharsets.UTF_8)));
@@ -63,25 +63,15 @@ final class FormCheck {
         before.forEach((path, field) -> {
             FormField kept = now.get(path);
             if (kept == null && !released.isAddedLater(file, path)) {
-                faults.add(new ModelFault(
-                        file,
-                        path,
-                        "is gone, and Hito reads it; keep the field, and take off 'required' if nobody has to answer"));
+                faults.add(ModelFault.error(file, path, "field-removed"));
             } else if (kept != null && kept.type() != field.type()) {
-                faults.add(new ModelFault(
-                        file,
-                        path,
-                        "was a " + field.type().camundaName()
-                                + ", and Hito reads it as one; ask in a new field beside it"));
+                faults.add(ModelFault.error(file, path, "field-type", field.type().camundaName()));
             }
         });
         if (read.contains(record(form.id()))) {
             now.keySet().stream()
                     .filter(it -> !before.containsKey(it))
-                    .forEach(it -> faults.add(new ModelFault(
-                            file,
-                            it,
-                            "is new, and Hito would not keep it with this form; ask it in a form of your own")));
+                    .forEach(it -> faults.add(ModelFault.error(file, it, "field-added")));
         }
     }
 

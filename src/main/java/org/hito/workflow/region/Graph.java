@@ -60,4 +60,9 @@ record Graph(List<FlowNode> nodes) {
                 ? ""
                 : flow.getConditionExpression().getTextContent().strip();
     }
+
+    /** A non-interrupting event, such as a reminder, starts a branch beside the main flow. */
+    static boolean startsSideBranch(FlowNode node) {
+        return node instanceof BoundaryEvent event && !event.cancelActivity();
+    }
 }

@@ -58,11 +58,9 @@ final class MethodCheck {
     /** Checks a process that replaces none of Hito's. No module knows whom its tasks are for. */
     static void checkAdded(String file, BpmnModelInstance model, List<ModelFault> faults) {
         if (file.contains("/" + PHASE)) {
-            faults.add(new ModelFault(
-                    file, "", "the method has four phases; add the steps to one of them, or between them in " + LIFE));
+            faults.add(ModelFault.error(file, "", "four-phases", LIFE));
         } else if (!model.getModelElementsByType(UserTask.class).isEmpty()) {
-            faults.add(new ModelFault(
-                    file, "", "a new process cannot have user tasks; add the steps to one of Hito's models"));
+            faults.add(ModelFault.error(file, "", "own-process"));
         }
     }
 
@@ -73,43 +71,34 @@ final class MethodCheck {
             if (unasked.stream()
                     .anyMatch(
                             it -> isPhase(it) && !it.equals(phase) || it.getId().equals(OPERATION))) {
-                refuse(phase, "council gate", "lead every way out of it through a call of " + COUNCIL);
+                refuse(phase, "council-gate", COUNCIL);
             }
             boolean returns = graph.reached(after(phase), it -> false, it -> true).stream()
                     .flatMap(it -> it.getOutgoing().stream())
                     .anyMatch(it -> Graph.condition(it).contains("'RETURNED'")
                             && it.getTarget().equals(phase));
             if (!returns) {
-                refuse(phase, "way back", "lead ${resolution == 'RETURNED'} after the council back to it");
+                refuse(phase, "returned-phase", "${resolution == 'RETURNED'}");
             }
         }
         Predicate<FlowNode> funding = it -> calls(it, FUNDED);
         graph.reached(graph.start(), funding).stream()
                 .filter(it -> calls(it, "phase-implementation") || it.getId().equals(OPERATION))
                 .forEach(it ->
-                        refuse(it, "funding", "nothing is implemented before " + FUNDED + " has secured the money"));
+                        refuse(it, "funding", FUNDED));
     }
 
     private void phase(String id) {
-        must("evidence", SUBMISSION, EndEvent.class::isInstance, "a phase ends by submitting its milestone");
-        must(
-                "evidence",
-                "ServiceTask_CompileDossier",
-                EndEvent.class::isInstance,
-                "the council reads the dossier that is compiled after the submission");
+        must(SUBMISSION, EndEvent.class::isInstance); must("ServiceTask_CompileDossier", EndEvent.class::isInstance);
         if (CHECKS.containsKey(id)) {
-            must(
-                    "evidence",
-                    CHECKS.get(id),
-                    it -> it.getId().equals(SUBMISSION),
-                    "what is missing is told before the submission");
+            must(CHECKS.get(id), it -> it.getId().equals(SUBMISSION));
         }
         if (id.equals(FUNDED)) {
             boolean past =
                     graph.reached(List.of(graph.start()), it -> it.getId().equals(FUNDING), it -> !isAgain(it)).stream()
                             .anyMatch(it -> it.getId().equals(SUBMISSION));
             if (past) {
-                refuse(null, "funding", "lead every first way to " + SUBMISSION + " through " + FUNDING);
+                refuse(null, "funding", FUNDING);
             }
         }
         boolean back = graph.nodes().stream()
@@ -120,17 +109,15 @@ final class MethodCheck {
         if (!back) {
             refuse(
                     null,
-                    "way back",
-                    "a returned milestone comes back with ${round > 1}: lead that way over the remarks to "
-                            + SUBMISSION);
+                    "resubmission", "${round > 1}", SUBMISSION);
         }
     }
 
     /** No way leads to the goal without this station. */
-    private void must(String rule, String station, Predicate<FlowNode> goal, String why) {
-        if (graph.reached(graph.start(), it -> it.getId().equals(station)).stream()
+    private void must(String station, Predicate<FlowNode> goal) {
+        if (graph.reached(graph.start(), it -> it.getId().equals(station) || Graph.startsSideBranch(it)).stream()
                 .anyMatch(goal)) {
-            refuse(null, rule, "lead every way through " + station + ": " + why);
+            refuse(null, "evidence", station);
         }
     }
 
@@ -155,8 +142,7 @@ final class MethodCheck {
         return node instanceof CallActivity call && process.equals(call.getCalledElement());
     }
 
-    private void refuse(@org.jspecify.annotations.Nullable FlowNode node, String rule, String mend) {
-        faults.add(new ModelFault(
-                file, node == null ? "" : node.getId(), "breaks the rule '" + rule + "' of the method; " + mend));
+    private void refuse(@org.jspecify.annotations.Nullable FlowNode node, String key, Object... arguments) {
+        faults.add(ModelFault.error(file, node == null ? "" : node.getId(), key, arguments));
     }
 }

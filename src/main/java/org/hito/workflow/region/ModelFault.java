@@ -1,21 +1,66 @@
 package org.hito.workflow.region;
 
-/**
- * What stands in the way of a model.
- *
- * @param file as it lies in the folder
- * @param element id of the element or field; empty where it is the file
- * @param mend what is wrong and what to do
- * @param warning the model can be used all the same
- */
-public record ModelFault(String file, String element, String mend, boolean warning) {
+import java.util.List;
+import java.util.Locale;
+import org.springframework.context.MessageSource;
+import org.springframework.context.support.ResourceBundleMessageSource;
 
-    public ModelFault(String file, String element, String mend) {
-        this(file, element, mend, false);
+/**
+ * A problem in one of a chamber's files.
+ *
+ * @param element the id of the element or field; empty if the problem concerns the whole file
+ * @param key the message, without its prefix {@code model-check.}
+ */
+public record ModelFault(String file, String element, Severity severity, String key, List<Object> arguments) {
+
+    public enum Severity {
+        /** The file cannot be used. */
+        ERROR,
+        /** Tolerated in a folder, where an earlier release accepted it, but not in a draft or an upload. */
+        WARNING,
+        /** Blocks nothing. */
+        NOTICE
+    }
+
+    /** The check also runs on the command line, without an application context. */
+    private static final MessageSource MESSAGES = messages();
+
+    public static ModelFault error(String file, String element, String key, Object... arguments) {
+        return new ModelFault(file, element, Severity.ERROR, key, List.of(arguments));
+    }
+
+    public static ModelFault warning(String file, String element, String key, Object... arguments) {
+        return new ModelFault(file, element, Severity.WARNING, key, List.of(arguments));
+    }
+
+    public static ModelFault notice(String file, String element, String key, Object... arguments) {
+        return new ModelFault(file, element, Severity.NOTICE, key, List.of(arguments));
+    }
+
+    /** Whether Hito starts with a folder that has this problem. */
+    public boolean warning() {
+        return severity != Severity.ERROR;
+    }
+
+    public boolean blocksUpload() {
+        return severity != Severity.NOTICE;
+    }
+
+    /** What is wrong and how to fix it. */
+    public String message(Locale locale) {
+        return MESSAGES.getMessage("model-check." + key, arguments.toArray(), locale);
     }
 
     @Override
     public String toString() {
-        return file + (element.isEmpty() ? "" : ", " + element) + (warning ? ": warning: " : ": ") + mend;
+        return file + (element.isEmpty() ? "" : ", " + element) + (warning() ? ": warning: " : ": ") + message(Locale.ENGLISH);
+    }
+
+    private static MessageSource messages() {
+        ResourceBundleMessageSource source = new ResourceBundleMessageSource();
+        source.setBasenames("i18n/model-check", "i18n/model-check-logic", "i18n/model-check-steps", "i18n/model-check-method", "i18n/model-check-files");
+        source.setDefaultEncoding("UTF-8");
+        source.setFallbackToSystemLocale(false);
+        return source;
     }
 }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class ProcessCheck {
 
     private static final String CAMUNDA = "http://camunda.org/schema/1.0/bpmn";
-    private static final String DURATION = "P(\\d+[YMWD])*(T(\\d+[HMS])+)?";
+    
 
     /** Its form is that of the step which is done again. */
     private static final String ANY_FORM = "${stepForm}";
@@ -50,8 +50,7 @@ final class ProcessCheck {
             return Bpmn.readModelFromStream(new ByteArrayInputStream(content));
         } catch (RuntimeException unreadable) {
             Throwable cause = unreadable.getCause() == null ? unreadable : unreadable.getCause();
-            faults.add(new ModelFault(
-                    file, "", "is no BPMN: " + cause.getMessage() + "; open it in Camunda Modeler and save it again"));
+            faults.add(ModelFault.error(file, "", "bpmn-unreadable", String.valueOf(cause.getMessage())));
             return null;
         }
     }
@@ -64,21 +63,14 @@ final class ProcessCheck {
         model.getModelElementsByType(CallActivity.class).forEach(this::call);
         model.getModelElementsByType(ExclusiveGateway.class).forEach(this::gateway);
         model.getModelElementsByType(FlowNode.class).forEach(this::way);
-        model.getModelElementsByType(TimerEventDefinition.class).forEach(it -> {
-            String when = it.getTextContent().strip();
-            if (!when.matches(DURATION) && !words.expressions().contains(when)) {
-                refuse(
-                        it.getParentElement(),
-                        "waits for '" + when + "'; write a duration such as P5D, or a date that other models use");
-            }
-        });
+        AssignmentCheck.check(file, model, words, faults);
+        TimerCheck.check(file, model, words, faults);
         model.getModelElementsByType(Message.class).forEach(it -> {
             if (!words.messages().contains(it.getName())) {
                 refuse(
                         it,
-                        "waits for the message '" + it.getName() + "', which nothing sends; there are "
-                                + listed(words.messages()));
-            }
+                        "message", String.valueOf(it.getName()), listed(words.messages()));
+        }
         });
     }
 
@@ -86,14 +78,14 @@ final class ProcessCheck {
         String id = file.substring(file.lastIndexOf('/') + 1).replace(".bpmn", "");
         List<Process> all = List.copyOf(model.getModelElementsByType(Process.class));
         if (all.size() != 1 || !id.equals(all.get(0).getId())) {
-            refuse(null, "holds one process, whose id is the name of the file: " + id);
+            refuse(null, "process-id", id);
             return;
         }
         if (!all.get(0).isExecutable()) {
-            refuse(all.get(0), "tick 'Executable'");
+            refuse(all.get(0), "executable");
         }
         if (all.get(0).getCamundaHistoryTimeToLiveString() == null) {
-            refuse(all.get(0), "say how long its history is kept ('Time to live'), such as P3650D");
+            refuse(all.get(0), "time-to-live");
         }
     }
 
@@ -101,29 +93,28 @@ final class ProcessCheck {
         String form = attribute(task, "formRef");
         String place = file.replaceFirst("^bpmn/(.*)/.*$", "forms/$1/") + form + ".form";
         if (!form.equals(ANY_FORM) && !there.test(place)) {
-            refuse(task, "asks by the form '" + form + "'; there is no " + place);
+            refuse(task, "form-missing", place);
         }
         if (!attribute(task, "formRefBinding").equals("deployment")) {
-            refuse(task, "bind its form by 'deployment', so that work under way keeps the form with which it began");
+            refuse(task, "form-binding");
         }
-        List<String> roles = Arrays.asList(attribute(task, "candidateGroups").split(","));
-        if (!words.roles().containsAll(roles)) {
-            refuse(task, "say who does it under 'Candidate groups': " + listed(words.roles()));
-        }
+        
         if (task.getDocumentations().stream().allMatch(it -> it.getTextContent().isBlank())) {
             refuse(
                     task,
-                    "say in its documentation what is expected and what it leads to; people read it beside the form");
+                    "help-missing");
         }
     }
 
     private void serviceTask(ServiceTask task) {
         String called = attribute(task, "delegateExpression");
+        if (called.isEmpty() && attribute(task, "type").equals("external")) {
+            return;
+        }
         if (!words.expressions().contains(called) || !called.endsWith("Delegate}")) {
             refuse(
                     task,
-                    "calls '" + called
-                            + "'; a service task is one of those in the models of Hito, with its delegate expression");
+                    "delegate", called);
         }
     }
 
@@ -131,13 +122,13 @@ final class ProcessCheck {
         String called = String.valueOf(call.getCalledElement());
         String last = "/" + called + ".bpmn";
         if (!there.test(last)) {
-            refuse(call, "calls '" + called + "', which no model is called");
+            refuse(call, "call-unknown", called);
         }
         boolean keyed = call.getExtensionElements() != null
                 && call.getExtensionElements().getElements().stream()
                         .anyMatch(it -> it.getAttributeValue("businessKey") != null);
         if (!keyed) {
-            refuse(call, "hand on the business key, or the called model does not know its initiative");
+            refuse(call, "business-key");
         }
     }
 
@@ -151,8 +142,8 @@ final class ProcessCheck {
             if (usual != condition.isEmpty()) {
                 refuse(
                         gateway,
-                        "one way is the default and has no condition, every other has one: see " + flow.getId());
-            }
+                        "gateway-flows", flow.getId());
+        }
         }
     }
 
@@ -162,10 +153,10 @@ final class ProcessCheck {
         boolean begins =
                 node.getElementType().getTypeName().matches("startEvent|subProcess") || node instanceof BoundaryEvent;
         if (node.getOutgoing().isEmpty() && !ends) {
-            refuse(node, "leads nowhere; lead it to the next step or to an end");
+            refuse(node, "no-outgoing");
         }
         if (node.getIncoming().isEmpty() && !begins) {
-            refuse(node, "is never reached; lead a way to it or take it out");
+            refuse(node, "unreachable");
         }
     }
 
@@ -178,8 +169,8 @@ final class ProcessCheck {
         return String.join(", ", new TreeSet<>(names));
     }
 
-    private void refuse(@Nullable ModelElementInstance element, String mend) {
+    private void refuse(@Nullable ModelElementInstance element, String key, Object... arguments) {
         String id = element == null ? null : element.getAttributeValue("id");
-        faults.add(new ModelFault(file, id == null ? "" : id, mend.strip()));
+        faults.add(ModelFault.error(file, id == null ? "" : id, key, arguments));
     }
 }

@@ -23,8 +23,7 @@ public record RegionFolder(SortedMap<String, byte[]> files, List<ModelFault> fau
         if (!Files.isDirectory(folder)) {
             return new RegionFolder(
                     new TreeMap<>(),
-                    List.of(new ModelFault(
-                            folder.toString(), "", "is no folder; name the one with bpmn/ and forms/ in it")));
+                    List.of(ModelFault.error(folder.toString(), "", "no-folder")));
         }
         SortedMap<String, byte[]> files = new TreeMap<>();
         List<ModelFault> faults = new ArrayList<>();
@@ -34,11 +33,7 @@ public record RegionFolder(SortedMap<String, byte[]> files, List<ModelFault> fau
                 if (name.matches(MODEL) || ENGLISH.contains(name)) {
                     files.put(name, Files.readAllBytes(file));
                 } else if (!name.matches("(.*/)?\\..*|.*\\.(md|txt|png|svg)")) {
-                    faults.add(new ModelFault(
-                            name,
-                            "",
-                            "is not read; models lie in bpmn/<module>/, forms in forms/<module>/, named like their id in small letters with hyphens, English in "
-                                    + String.join(" and ", ENGLISH)));
+                    faults.add(ModelFault.error(name, "", "file-name", String.join(", ", ENGLISH)));
                 }
             }
         } catch (IOException e) {

@@ -67,8 +67,7 @@ public final class RegionModels {
                 }
             }
             if (standard.keySet().stream().noneMatch(it -> it.startsWith(folder(file))) && !file.startsWith("i18n/")) {
-                faults.add(new ModelFault(
-                        file, "", "lies in a folder that no module of Hito has; use one of those in bpmn/ and forms/"));
+                faults.add(ModelFault.error(file, "", "folder-unknown"));
             }
         });
         if (faults.stream().allMatch(ModelFault::warning)) {

@@ -14,6 +14,9 @@ import java.util.regex.Pattern;
  */
 record Vocabulary(Set<String> expressions, Set<String> variables, Set<String> messages, Set<String> roles) {
 
+    /** The one service task that no shipped model needs. */
+    static final String REMINDER = "${remindDelegate}";
+
     private static final Pattern EXPRESSION = Pattern.compile("\\$\\{\\w+(\\.(of|test)\\(execution\\))?}");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{!?(\\w+)( (==|&gt;|>) ('[A-Z_]+'|\\d+))?}");
     private static final Pattern MESSAGE = Pattern.compile("<bpmn:message [^>]*name=\"([^\"]+)\"");
@@ -21,6 +24,7 @@ record Vocabulary(Set<String> expressions, Set<String> variables, Set<String> me
 
     static Vocabulary of(Map<String, byte[]> models) {
         Vocabulary words = new Vocabulary(new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
+        words.expressions.add(REMINDER);
         models.forEach((name, content) -> {
             if (name.endsWith(".bpmn")) {
                 String text = new String(content, StandardCharsets.UTF_8);

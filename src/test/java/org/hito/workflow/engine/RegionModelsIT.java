@@ -114,12 +114,12 @@ class RegionModelsIT {
             quoteCharacter = '`',
             textBlock =
                     """
-            creation/phase-strategy.bpmn | camunda:formRef="map-cluster" | camunda:formRef="no-form" | UserTask_MapCluster: asks by the form 'no-form'
-            creation/phase-strategy.bpmn | ${compileDossierDelegate} | ${runtime.exec()} | ServiceTask_CompileDossier: calls '${runtime.exec()}'
-            creation/phase-strategy.bpmn | targetRef="ServiceTask_CompileDossier" | targetRef="EndEvent_PhaseSubmitted" | rule 'evidence'
-            creation/phase-strategy.bpmn | ${round &gt; 1} | ${round &gt; 9} | rule 'way back'
-            creation/phase-structuring.bpmn | sourceRef="UserTask_AssessInstitutions" targetRef="UserTask_SecureResources" | sourceRef="UserTask_AssessInstitutions" targetRef="UserTask_DesignOrganisation" | rule 'funding'
-            creation/initiative-lifecycle.bpmn | sourceRef="CallActivity_Strategy" targetRef="CallActivity_ApproveStrategy" | sourceRef="CallActivity_Strategy" targetRef="CallActivity_Structuring" | CallActivity_Strategy: breaks the rule 'council gate'
+            creation/phase-strategy.bpmn | camunda:formRef="map-cluster" | camunda:formRef="no-form" | UserTask_MapCluster: The form forms/creation/no-form.form does not exist
+            creation/phase-strategy.bpmn | ${compileDossierDelegate} | ${runtime.exec()} | ServiceTask_CompileDossier: Hito has no service
+            creation/phase-strategy.bpmn | targetRef="ServiceTask_CompileDossier" | targetRef="EndEvent_PhaseSubmitted" | complete evidence
+            creation/phase-strategy.bpmn | ${round &gt; 1} | ${round &gt; 9} | must be resubmitted
+            creation/phase-structuring.bpmn | sourceRef="UserTask_AssessInstitutions" targetRef="UserTask_SecureResources" | sourceRef="UserTask_AssessInstitutions" targetRef="UserTask_DesignOrganisation" | Funding must be secured
+            creation/initiative-lifecycle.bpmn | sourceRef="CallActivity_Strategy" targetRef="CallActivity_ApproveStrategy" | sourceRef="CallActivity_Strategy" targetRef="CallActivity_Structuring" | CallActivity_Strategy: Every phase needs the approval
             """)
     void eachFaultNamesFileElementAndMend(String file, String was, String is, String told, @TempDir Path folder)
             throws IOException {
@@ -157,9 +157,9 @@ class RegionModelsIT {
                         .replace("\"key\": \"narrative\"", "\"key\": \"story\""));
         Files.writeString(folder.resolve("Plan.docx"), "");
         assertThat(said(folder))
-                .contains("Plan.docx: is not read")
-                .contains("forms/creation/write-narrative.form, narrative: is gone");
-        assertThat(said(folder.resolve("nowhere"))).contains("is no folder");
+                .contains("Plan.docx: Hito does not read")
+                .contains("forms/creation/write-narrative.form, narrative: A field that Hito reads was removed");
+        assertThat(said(folder.resolve("nowhere"))).contains("is not a folder");
     }
 
     private static String said(Path folder) {
