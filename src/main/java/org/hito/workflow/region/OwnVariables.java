@@ -1,0 +1,242 @@
+package org.hito.workflow.region;
+
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.instance.BusinessRuleTask;
+import org.camunda.bpm.model.bpmn.instance.ConditionExpression;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
+import org.hito.form.FieldType;
+import org.hito.form.FormField;
+import org.hito.form.FormOption;
+import org.hito.form.FormSchema;
+import org.hito.form.FormSchemaRefused;
+
+/** The variables that a chamber adds to one process: the form answers that a condition or table reads, and the results of its own tables. */
+public final class OwnVariables {
+
+    public enum Kind {
+        BOOLEAN,
+        CHOICE,
+        NUMBER,
+        DATE,
+        TEXT
+    }
+
+    /**
+     * At run time, a value is a Boolean, a Long, a Double or a String. A date is a String such as {@code 2027-03-31}.
+     *
+     * @param values all possible values other than null; empty if any value of the kind is possible
+     */
+    public record Variable(String name, Kind kind, List<Object> values, boolean nullable) {}
+
+    /** A business rule task that evaluates one of the chamber's own tables. */
+    public record RuleTask(String id, String decision, Map<String, Kind> inputs, Variable result) {}
+
+    private static final String REWORKED_FORM = "${stepForm}";
+    private static final Pattern NAME = Pattern.compile("[A-Za-z]\\w*");
+    private static final Pattern QUOTED = Pattern.compile("'[^']*'|\"[^\"]*\"");
+
+    /** Variables that no released condition mentions, names of the engine, and keywords of JUEL and FEEL. */
+    private static final Pattern BUILT_IN = Pattern.compile(
+            "initiativeId|gate|seats?|\\w*Delegate|loopCounter|nrOf\\w*Instances|execution|task|externalTask|caseExecution"
+                    + "|authenticatedUserId|cellInput|true|false|null|and|or|not|eq|ne|lt|gt|le|ge|div|mod|empty|instanceof"
+                    + "|if|then|else|for|in|return|some|every|satisfies|between|instance|of|function");
+
+    private static final Set<String> RELEASED = releasedNames();
+
+    private final Set<String> hitoVariables;
+    private final Set<String> read;
+    private final Map<String, RuleTask> ruleTasks = new LinkedHashMap<>();
+    private final Map<String, List<Variable>> byElement = new LinkedHashMap<>();
+    private final Map<String, List<Variable>> byForm = new LinkedHashMap<>();
+
+    private OwnVariables(BpmnModelInstance model, Set<String> hitoVariables) {
+        this.hitoVariables = hitoVariables;
+        this.read = new HashSet<>(namesInConditions(model));
+    }
+
+    /**
+     * Missing and invalid forms and tables contribute nothing; other checks report them.
+     *
+     * @param hitoVariables names that Hito uses, besides the variables and beans of the released models
+     */
+    public static OwnVariables of(
+            String file, BpmnModelInstance model, Map<String, byte[]> allFiles, Set<String> hitoVariables) {
+        OwnVariables own = new OwnVariables(model, hitoVariables);
+        model.getModelElementsByType(BusinessRuleTask.class).forEach(it -> own.addResult(it, allFiles));
+        for (UserTask task : model.getModelElementsByType(UserTask.class)) {
+            // A task for several people, such as a ballot, has no single answer.
+            if (task.getLoopCharacteristics() == null) {
+                own.addAnswers(task, fields(file, task, allFiles));
+            }
+        }
+        List<Variable> carriedOver = own.all();
+        model.getModelElementsByType(UserTask.class).stream()
+                .filter(it -> REWORKED_FORM.equals(it.getCamundaFormRef()))
+                .forEach(it -> own.byElement.put(it.getId(), carriedOver));
+        return own;
+    }
+
+    /** What is available after the element. After the rework task that is everything, because answers outlive their round. */
+    public List<Variable> setBy(String elementId) {
+        return byElement.getOrDefault(elementId, List.of());
+    }
+
+    /** The inputs of a business rule task, including Hito's variables. */
+    public Set<String> readBy(String elementId) {
+        RuleTask task = ruleTasks.get(elementId);
+        return task == null ? Set.of() : task.inputs().keySet();
+    }
+
+    public List<Variable> all() {
+        return byElement.values().stream().flatMap(List::stream).distinct().toList();
+    }
+
+    public Set<String> names() {
+        return all().stream().map(Variable::name).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The answers that the process reads, by form id. */
+    public Map<String, List<Variable>> answers() {
+        return Map.copyOf(byForm);
+    }
+
+    public List<RuleTask> ruleTasks() {
+        return List.copyOf(ruleTasks.values());
+    }
+
+    /** Conditions compare a BigDecimal including its scale, so numbers reach them as Long or Double. */
+    public static Object number(BigDecimal number) {
+        if (BigDecimal.valueOf(number.longValue()).compareTo(number) == 0) {
+            return number.longValue();
+        }
+        return number.doubleValue();
+    }
+
+    boolean isRead(String name) {
+        return read.contains(name);
+    }
+
+    /** Whether a chamber may use the name for a variable. */
+    boolean isFree(String name) {
+        return NAME.matcher(name).matches()
+                && !BUILT_IN.matcher(name).matches()
+                && !RELEASED.contains(name)
+                && !hitoVariables.contains(name);
+    }
+
+    static Set<String> namesInConditions(BpmnModelInstance model) {
+        return model.getModelElementsByType(ConditionExpression.class).stream()
+                .flatMap(it -> namesIn(it.getTextContent()))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** The editable top-level fields of a task's form. */
+    static List<FormField> fields(String file, UserTask task, Map<String, byte[]> files) {
+        String path = file.replaceFirst("^bpmn/(.*)/.*$", "forms/$1/") + task.getCamundaFormRef() + ".form";
+        byte[] content = files.get(path);
+        try {
+            return content == null
+                    ? List.of()
+                    : editable(FormSchema.read(path, new String(content, StandardCharsets.UTF_8)).fields());
+        } catch (FormSchemaRefused invalid) {
+            return List.of();
+        }
+    }
+
+    private static List<FormField> editable(List<FormField> fields) {
+        return fields.stream().filter(it -> !it.readonly()).toList();
+    }
+
+    private void addResult(BusinessRuleTask task, Map<String, byte[]> files) {
+        String name = task.getCamundaResultVariable();
+        String decision = task.getCamundaDecisionRef();
+        if (name == null || decision == null || !isFree(name)) {
+            return;
+        }
+        DmnTable.find(decision, files).ifPresent(table -> {
+            Map<String, Kind> inputs = new LinkedHashMap<>();
+            table.inputs().forEach(it -> inputs.put(it.name(), it.kind()));
+            Variable result = result(name, table);
+            read.addAll(inputs.keySet());
+            ruleTasks.put(task.getId(), new RuleTask(task.getId(), decision, inputs, result));
+            byElement.put(task.getId(), List.of(result));
+        });
+    }
+
+    private static Variable result(String name, DmnTable table) {
+        Kind kind = table.outputs().get(0).kind();
+        if (kind == Kind.BOOLEAN) {
+            return new Variable(name, kind, List.of(true, false), false);
+        }
+        return new Variable(
+                name,
+                kind == Kind.TEXT ? Kind.CHOICE : kind,
+                table.results(0).stream()
+                        .map(it -> it instanceof BigDecimal number ? number(number) : it)
+                        .toList(),
+                table.rules().stream().noneMatch(it -> it.inputs().stream().allMatch(FeelCell::isWildcard)));
+    }
+
+    private void addAnswers(UserTask task, List<FormField> fields) {
+        List<Variable> answers = answersIn(fields, false)
+                .filter(it -> isRead(it.name()) && isFree(it.name()))
+                .toList();
+        if (!answers.isEmpty()) {
+            byElement.put(task.getId(), answers);
+            byForm.put(task.getCamundaFormRef(), answers);
+        }
+    }
+
+    private static Stream<Variable> answersIn(List<FormField> fields, boolean inOptionalGroup) {
+        return editable(fields).stream().flatMap(field -> {
+            boolean hideable = inOptionalGroup || field.hide().isPresent();
+            return field.hasKey()
+                    ? answer(field, hideable || !field.required()).stream()
+                    : answersIn(field.children(), hideable);
+        });
+    }
+
+    private static Optional<Variable> answer(FormField field, boolean optional) {
+        if (field.type() == FieldType.CHECKBOX) {
+            return Optional.of(
+                    new Variable(field.key(), Kind.BOOLEAN, optional ? List.of(true, false) : List.of(true), false));
+        }
+        List<Object> options = field.options().stream().<Object>map(FormOption::value).toList();
+        Kind kind =
+                switch (field.type()) {
+                    case NUMBER -> Kind.NUMBER;
+                    case DATE -> Kind.DATE;
+                    // A pattern marks an identifier: a mail address, a phone number or a document number.
+                    case TEXTFIELD -> field.validation().pattern() == null ? Kind.TEXT : null;
+                    // Options that Hito fills in are people and organisations.
+                    case SELECT, RADIO -> options.isEmpty() ? null : Kind.CHOICE;
+                    default -> null;
+                };
+        return Optional.ofNullable(kind).map(it -> new Variable(field.key(), it, options, optional));
+    }
+
+    private static Stream<String> namesIn(String expression) {
+        return NAME.matcher(QUOTED.matcher(expression).replaceAll(" ")).results().map(MatchResult::group);
+    }
+
+    private static Set<String> releasedNames() {
+        Vocabulary released = ReleasedModels.load().vocabulary();
+        return Stream.concat(released.variables().stream(), released.expressions().stream())
+                .flatMap(it -> namesIn(it).limit(1))
+                .collect(Collectors.toSet());
+    }
+}
