@@ -13,6 +13,9 @@ final class DeployedRegion {
 
     static SortedMap<String, byte[]> files(RepositoryService repository, String deployment) {
         SortedMap<String, byte[]> files = new TreeMap<>();
+        if (!repository.getDeploymentResourceNames(deployment).contains(RegionModels.LIST)) {
+            return files;
+        }
         for (Resource resource : repository.getDeploymentResources(deployment)) {
             files.put(resource.getName(), resource.getBytes());
         }

@@ -1,5 +1,6 @@
 package org.hito.workflow.engine;
 
+import org.springframework.context.ApplicationEventPublisher;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,7 +39,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * request: forms and decisions are bound to the deployment of their process, so a part of it would be a broken whole.
  */
 @Component
-class ModelDeployment implements SmartLifecycle {
+public class ModelDeployment implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(ModelDeployment.class);
     static final String NAME = "hito";
@@ -51,6 +52,8 @@ class ModelDeployment implements SmartLifecycle {
     private final AllTexts texts;
     private final SealedModels sealed;
     private boolean running;
+    private final Deployments deployments;
+    private final ApplicationEventPublisher events;
 
     ModelDeployment(
             RepositoryService repository,
@@ -58,13 +61,15 @@ class ModelDeployment implements SmartLifecycle {
             TransactionTemplate transaction,
             RegionSource region,
             AllTexts texts,
-            SealedModels sealed) {
+            SealedModels sealed, Deployments deployments, ApplicationEventPublisher events) {
         this.repository = repository;
         this.trail = trail;
         this.transaction = transaction;
         this.region = region;
         this.texts = texts;
         this.sealed = sealed;
+        this.deployments = deployments;
+        this.events = events;
     }
 
     @Override
@@ -73,6 +78,7 @@ class ModelDeployment implements SmartLifecycle {
             RegionModels all = region.with(models());
             deploy(all.together());
             sealed.seal();
+            transaction.executeWithoutResult(status -> events.publishEvent(new ModelsDeployed()));
             texts.putFirst(all.english(), Locale.ENGLISH);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -82,27 +88,26 @@ class ModelDeployment implements SmartLifecycle {
 
     /** Content by name ({@code bpmn/<module>/<file>}), equal from a folder and from a jar. */
     static SortedMap<String, byte[]> models() throws IOException {
-        SortedMap<String, byte[]> found = new TreeMap<>();
-        for (String folder : List.of("bpmn", "forms")) {
-            for (Resource resource :
-                    new PathMatchingResourcePatternResolver().getResources("classpath*:" + folder + "/*/*")) {
-                String file = resource.getFilename();
-                if (file != null && ENDINGS.stream().anyMatch(file::endsWith)) {
-                    String path = resource.getURL().getPath();
-                    found.put(
-                            path.substring(path.lastIndexOf("/" + folder + "/") + 1), resource.getContentAsByteArray());
-                }
-            }
-        }
-        return found;
+        return ShippedModels.files();
+    }
+
+    /** Deploys these own files with the shipped ones, in the caller's transaction. */
+    public void activate(SortedMap<String, byte[]> own) {
+        deployments.lock();
+        store(new RegionModels(ShippedModels.files(), own).together());
+        sealed.seal();
+        events.publishEvent(new ModelsDeployed());
     }
 
     void deploy(SortedMap<String, byte[]> models) {
-        String hash = hash(models);
-        if (models.isEmpty() || hash.equals(lastHash())) {
-            return;
+        if (!hash(models).equals(deployments.latest().map(Deployments.Deployed::hash).orElse(""))) {
+            check(models);
+            store(models);
         }
-        check(models);
+    }
+
+    private void store(SortedMap<String, byte[]> models) {
+        String hash = hash(models);
         DeploymentBuilder deployment = repository.createDeployment().name(NAME).source(hash);
         models.forEach((name, content) -> deployment.addInputStream(name, new ByteArrayInputStream(content)));
         transaction.executeWithoutResult(status -> {
@@ -133,14 +138,7 @@ class ModelDeployment implements SmartLifecycle {
         }
     }
 
-    private String lastHash() {
-        return repository.createDeploymentQuery().deploymentName(NAME).orderByDeploymentTime().desc().list().stream()
-                .findFirst()
-                .map(Deployment::getSource)
-                .orElse("");
-    }
-
-    private static String hash(SortedMap<String, byte[]> models) {
+    static String hash(SortedMap<String, byte[]> models) {
         MessageDigest digest = Sha256.digest();
         hashed(models, digest::update);
         return HexFormat.of().formatHex(digest.digest());

@@ -1,0 +1,26 @@
+/** Lets a chamber change its processes in the browser: edit, check, approve, activate and migrate. */
+@ApplicationModule(
+        allowedDependencies = {
+            "audit",
+            "audit :: *",
+            "command",
+            "council",
+            "council :: *",
+            "document",
+            "document :: *",
+            "form",
+            "form :: *",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "platform",
+            "workflow",
+            "workflow :: *"
+        })
+@Tables(owned = {"modelling_*"})
+@NullMarked
+package org.hito.modelling;
+
+import org.hito.platform.Tables;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

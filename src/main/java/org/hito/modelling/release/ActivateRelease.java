@@ -1,0 +1,64 @@
+package org.hito.modelling.release;
+
+import java.time.Clock;
+import java.util.SortedMap;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.engine.ModelDeployment;
+
+/** Makes a release the one that new processes follow. Going back to a release that was active before needs no vote. */
+@CommandRoute(
+        name = "activate-model-release",
+        summary = "Activate a release, or go back to one that was active before",
+        page = "/model-releases/{id}/activate",
+        may = "activate",
+        errors = CommandRoute.Errors.ALL,
+        notice = "model-release.activated")
+@Irreversible("confirm.activate-model-release")
+public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease> {
+
+    private final ModelReleases releases;
+    private final ModelDeployment deployment;
+    private final ApprovalSetting approval;
+    private final People people;
+    private final Clock clock;
+
+    ActivateRelease(ModelReleases releases, ModelDeployment deployment, ApprovalSetting approval, People people, Clock clock) {
+        this.releases = releases;
+        this.deployment = deployment;
+        this.approval = approval;
+        this.people = people;
+        this.clock = clock;
+    }
+
+    @Override
+    public Permission permission(ModelRelease release) {
+        boolean awaitsApproval = release.status() == ReleaseStatus.SUBMITTED
+                || (release.status() == ReleaseStatus.DRAFT && approval.isVoteRequired());
+        return people.permission(Role.ADMINISTRATOR)
+                .unless(awaitsApproval, () -> new StateMoved("problem.model-release-not-approved"))
+                .and(release.mayBecome(ReleaseStatus.ACTIVE));
+    }
+
+    @Override
+    public Permission precondition(ModelRelease release) {
+        return releases.withoutProblems(release);
+    }
+
+    @Override
+    public ModelRelease execute(ModelRelease release) {
+        SortedMap<String, byte[]> files = releases.ownFiles(release.id());
+        if (!ReleaseFiles.hash(files).equals(release.hash())) {
+            throw new StateMoved("problem.model-release-altered");
+        }
+        String event = release.status() == ReleaseStatus.DRAFT ? ReleaseRecords.ACTIVATED_WITHOUT_VOTE : ReleaseStatus.ACTIVE.event();
+        ModelRelease active = releases.markActive(release, clock.instant(), event);
+        deployment.activate(files);
+        return active;
+    }
+}

@@ -1,0 +1,209 @@
+package org.hito.modelling.release;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.hito.audit.Trail;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.platform.Ids;
+import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
+import org.hito.platform.ReadOnce;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.engine.Deployments;
+import org.hito.workflow.engine.ModelChecks;
+import org.hito.workflow.engine.ShippedModels;
+import org.hito.workflow.region.ModelFault;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Reads and changes releases. Only the methods that say so check the current user's access. */
+@Component
+public class ModelReleases implements SubjectLoader<ModelRelease> {
+
+    private static final String NOT_FOUND = "problem.not-found";
+
+    private record Active() {}
+
+    private record OneRelease(UUID id) {}
+
+    private record OwnFiles(UUID release) {}
+
+    private record ReleasesByDeployment() {}
+
+    private final ReleaseTable table;
+    private final Deployments deployments;
+    private final ModelChecks checks;
+    private final People people;
+    private final Trail trail;
+
+    ModelReleases(ReleaseTable table, Deployments deployments, ModelChecks checks, People people, Trail trail) {
+        this.table = table;
+        this.deployments = deployments;
+        this.checks = checks;
+        this.people = people;
+        this.trail = trail;
+    }
+
+    /** For administrators and auditors; the newest first. */
+    public List<ModelRelease> all() {
+        requireReader();
+        return table.all();
+    }
+
+    /** For administrators and auditors. */
+    public ModelRelease visible(String id) {
+        requireReader();
+        return get(Ids.of(id));
+    }
+
+    private void requireReader() {
+        if (!people.current().has(Role.AUDITOR)) {
+            people.require(Role.ADMINISTRATOR);
+        }
+    }
+
+    /** Granted to administrators while the release is a draft. */
+    public Permission mayEdit(ModelRelease release) {
+        return people.permission(Role.ADMINISTRATOR).and(isDraft(release));
+    }
+
+    private static Permission isDraft(ModelRelease release) {
+        return Permission.granted().unless(release.status() != ReleaseStatus.DRAFT, () -> new StateMoved("problem.model-release-not-draft"));
+    }
+
+    @Override
+    public ModelRelease find(Target target) {
+        return visible(target.text("id"));
+    }
+
+    @Override
+    public ModelRelease lock(Target target) {
+        requireReader();
+        return lock(target.id(NOT_FOUND));
+    }
+
+    /** Releases change rarely, so one lock orders all their changes and deployments. */
+    private ModelRelease lock(UUID id) {
+        deployments.lock();
+        return table.find(id).orElseThrow(() -> new NotFound(NOT_FOUND));
+    }
+
+    @Override
+    public String page(ModelRelease release) {
+        return release.path();
+    }
+
+    public ModelRelease get(UUID id) {
+        return ReadOnce.read(new OneRelease(id), () -> table.find(id)).orElseThrow(() -> new NotFound(NOT_FOUND));
+    }
+
+    public ModelRelease active() {
+        return ReadOnce.read(new Active(), table::active).orElseThrow(() -> new NotFound(NOT_FOUND));
+    }
+
+    public Optional<ModelRelease> findByItem(UUID councilItem) {
+        return table.ofItem(councilItem);
+    }
+
+    public Optional<ModelRelease> ofDeployment(String deployment) {
+        return table.ofDeployment(deployment);
+    }
+
+    /** The ids of the engine's deployments of a release. */
+    public List<String> deployments(UUID release) {
+        return ReadOnce.read(new ReleasesByDeployment(), table::releasesByDeployment).entrySet().stream()
+                .filter(it -> it.getValue().equals(release)).map(Map.Entry::getKey).toList();
+    }
+
+    /** A new map of the chamber's own files. */
+    public SortedMap<String, byte[]> ownFiles(UUID release) {
+        return new TreeMap<>(ReadOnce.<Map<String, byte[]>>read(new OwnFiles(release), () -> table.files(release)));
+    }
+
+    /** The own files, and the shipped files that they do not replace. */
+    public SortedMap<String, byte[]> allFiles(UUID release) {
+        SortedMap<String, byte[]> all = ShippedModels.files();
+        all.putAll(ownFiles(release));
+        return all;
+    }
+
+    /** Everything that the check finds, including notices. */
+    public List<ModelFault> problems(ModelRelease release) {
+        return checks.faults(ownFiles(release.id()));
+    }
+
+    /** Denied while a problem blocks the release. */
+    public Permission withoutProblems(ModelRelease release) {
+        return Permission.granted().unless(!problems(release).isEmpty(), () -> new StateMoved("problem.model-release-problems"));
+    }
+
+    /** Starts a draft with these files, based on the active release. */
+    @Transactional
+    public ModelRelease draft(String description, Map<String, byte[]> files) {
+        deployments.lock();
+        UUID base = active().id();
+        SortedMap<String, byte[]> own = ReleaseFiles.withoutShipped(files, table.files(base));
+        ReleaseFiles.requireWithinLimits(own);
+        ModelRelease draft = table.addDraft(description, base, own);
+        trail.record(ReleaseRecords.entry(ReleaseStatus.DRAFT.event(), draft));
+        return draft;
+    }
+
+    /**
+     * Changes files of a draft. Removing a file that replaces a shipped one restores the shipped one.
+     *
+     * @throws StateMoved if the release is no draft, or somebody has saved it since the expected revision
+     */
+    @Transactional
+    public ModelRelease save(UUID id, int expectedRevision, Map<String, byte[]> changed, Set<String> removed) {
+        ModelRelease draft = lock(id);
+        isDraft(draft).unless(draft.revision() != expectedRevision, () -> StateMoved.slip("problem.model-release-changed")).require();
+        SortedMap<String, byte[]> before = table.files(id);
+        SortedMap<String, byte[]> files = new TreeMap<>(before);
+        files.keySet().removeAll(removed);
+        files.putAll(changed);
+        SortedMap<String, byte[]> after = ReleaseFiles.withoutShipped(files, before);
+        ReleaseFiles.requireWithinLimits(after);
+        Set<String> names = ReleaseFiles.differing(before, after);
+        if (names.isEmpty()) {
+            return draft;
+        }
+        ModelRelease edited = draft.edited(ReleaseFiles.hash(after));
+        table.replaceFiles(id, names, after);
+        table.update(edited);
+        trail.record(ReleaseRecords.entry(ReleaseRecords.EDITED, edited).with("changedFiles", String.join(", ", names)));
+        return edited;
+    }
+
+    @Transactional
+    public ModelRelease submit(UUID id, UUID councilItem) {
+        return store(lock(id).submitted(councilItem), ReleaseStatus.SUBMITTED.event());
+    }
+
+    /** Records the end of the vote, or discards the release. */
+    @Transactional
+    public ModelRelease changeStatus(UUID id, ReleaseStatus status) {
+        return store(lock(id).withStatus(status), status.event());
+    }
+
+    /** Supersedes the active release. The caller holds the lock and deploys the files. */
+    ModelRelease markActive(ModelRelease release, Instant at, String event) {
+        table.active().ifPresent(it -> store(it.withStatus(ReleaseStatus.SUPERSEDED), ReleaseStatus.SUPERSEDED.event()));
+        return store(release.activated(at), event);
+    }
+
+    private ModelRelease store(ModelRelease release, String event) {
+        table.update(release);
+        trail.record(ReleaseRecords.entry(event, release));
+        return release;
+    }
+}

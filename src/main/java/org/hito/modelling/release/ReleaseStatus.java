@@ -1,0 +1,37 @@
+package org.hito.modelling.release;
+
+import java.util.Locale;
+import java.util.Set;
+
+/** The life cycle of a release. Only a draft's files can change. */
+public enum ReleaseStatus {
+    DRAFT,
+    SUBMITTED,
+    APPROVED,
+    ACTIVE,
+    SUPERSEDED,
+    RETURNED,
+    REJECTED,
+    WITHDRAWN,
+    DISCARDED;
+
+    boolean leadsTo(ReleaseStatus next) {
+        return switch (this) {
+            case DRAFT -> Set.of(SUBMITTED, ACTIVE, DISCARDED).contains(next);
+            case SUBMITTED -> Set.of(APPROVED, RETURNED, REJECTED, WITHDRAWN).contains(next);
+            case APPROVED -> next == ACTIVE || next == DISCARDED;
+            case ACTIVE -> next == SUPERSEDED;
+            case SUPERSEDED -> next == ACTIVE;
+            case RETURNED, REJECTED, WITHDRAWN, DISCARDED -> false;
+        };
+    }
+
+    /** The audit event that gives a release this status. */
+    String event() {
+        return "model-release." + switch (this) {
+            case DRAFT -> "drafted";
+            case ACTIVE -> "activated";
+            default -> name().toLowerCase(Locale.ROOT);
+        };
+    }
+}

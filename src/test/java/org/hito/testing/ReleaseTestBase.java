@@ -1,0 +1,82 @@
+package org.hito.testing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.TreeMap;
+import org.hito.creation.phase.CreationScene;
+import org.hito.modelling.release.ActivateRelease;
+import org.hito.modelling.release.ModelRelease;
+import org.hito.modelling.release.ModelReleases;
+import org.hito.platform.MovableClock;
+import org.hito.workflow.engine.ShippedModels;
+import org.junit.jupiter.api.AfterEach;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * The base of all tests that activate a release. They share one server and one database, without demonstration data.
+ * The standard release is active before each test. Annotations that change the Spring context would start another one.
+ */
+@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "hito.test.alone=model-releases")
+public abstract class ReleaseTestBase {
+
+    @LocalServerPort
+    protected int port;
+
+    @Autowired
+    protected MockMvc mvc;
+
+    @Autowired
+    protected As as;
+
+    @Autowired
+    protected MovableClock clock;
+
+    @Autowired
+    protected CreationScene creation;
+
+    @Autowired
+    protected ModelReleases releases;
+
+    @Autowired
+    private ActivateRelease activation;
+
+    @Autowired
+    private TransactionTemplate transaction;
+
+    @AfterEach
+    protected void restoreStandardRelease() {
+        if (!releases.active().isStandard()) {
+            activate(Map.of());
+        }
+    }
+
+    /** The text of a shipped file, such as {@code bpmn/creation/phase-strategy.bpmn}. */
+    protected static String shipped(String name) {
+        return new String(ShippedModels.files().get(name), UTF_8);
+    }
+
+    /** Stores a draft with these own files, given as texts by name. */
+    protected ModelRelease draft(Map<String, String> files) {
+        Map<String, byte[]> contents = new TreeMap<>();
+        files.forEach((name, text) -> contents.put(name, text.getBytes(UTF_8)));
+        return releases.draft("", contents);
+    }
+
+    /** Activates these own files without a vote. They must pass the check. */
+    protected ModelRelease activate(Map<String, String> files) {
+        ModelRelease draft = draft(files);
+        assertThat(releases.withoutProblems(draft).denial()).as("%s", releases.problems(draft)).isEmpty();
+        return transaction.execute(status -> activation.execute(draft));
+    }
+
+    /** Activates faulty files, as an earlier version of Hito might have done. */
+    protected ModelRelease activateUnchecked(Map<String, String> files) {
+        return transaction.execute(status -> activation.execute(draft(files)));
+    }
+}
