@@ -52,6 +52,9 @@ class ComparedColumnsTest {
             enrolment | organisation primary_initiative decided_by decided_at
             initiative | status_before_hold
             initiative_milestone | brought_in
+            modelling_deployment | release
+            modelling_file | content
+            modelling_release | number description status hash revision base item activated_at
             operation_founding | thing
             operation_paper | year
             project_assessment | gate

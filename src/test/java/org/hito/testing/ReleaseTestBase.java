@@ -65,7 +65,7 @@ public abstract class ReleaseTestBase {
     protected ModelRelease draft(Map<String, String> files) {
         Map<String, byte[]> contents = new TreeMap<>();
         files.forEach((name, text) -> contents.put(name, text.getBytes(UTF_8)));
-        return releases.draft("", contents);
+        return releases.draft("", releases.active().id(), contents);
     }
 
     /** Activates these own files without a vote. They must pass the check. */

@@ -27,13 +27,15 @@ public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease
     private final ApprovalSetting approval;
     private final People people;
     private final Clock clock;
+    private final CouncilNotices notices;
 
-    ActivateRelease(ModelReleases releases, ModelDeployment deployment, ApprovalSetting approval, People people, Clock clock) {
+    ActivateRelease(ModelReleases releases, ModelDeployment deployment, ApprovalSetting approval, People people, Clock clock, CouncilNotices notices) {
         this.releases = releases;
         this.deployment = deployment;
         this.approval = approval;
         this.people = people;
         this.clock = clock;
+        this.notices = notices;
     }
 
     @Override
@@ -59,6 +61,9 @@ public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease
         String event = release.status() == ReleaseStatus.DRAFT ? ReleaseRecords.ACTIVATED_WITHOUT_VOTE : ReleaseStatus.ACTIVE.event();
         ModelRelease active = releases.markActive(release, clock.instant(), event);
         deployment.activate(files);
+        if (release.status() != ReleaseStatus.APPROVED) {
+            notices.activatedWithoutVote(active);
+        }
         return active;
     }
 }

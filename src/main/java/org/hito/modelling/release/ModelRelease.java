@@ -1,5 +1,6 @@
 package org.hito.modelling.release;
 
+import org.hito.workflow.region.ModelFault;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.TreeMap;
@@ -30,6 +31,11 @@ public record ModelRelease(
     /** Whether it is on the way to its first activation. */
     public boolean isPending() {
         return status == ReleaseStatus.DRAFT || status == ReleaseStatus.SUBMITTED || status == ReleaseStatus.APPROVED;
+    }
+
+    /** A warning that was tolerated while the release was active does not prevent going back to it. */
+    public boolean isBlockedBy(ModelFault fault) {
+        return activatedAt == null ? fault.blocksUpload() : !fault.warning();
     }
 
     public String path() {

@@ -1,5 +1,7 @@
 package org.hito.modelling.release;
 
+import org.hito.platform.BadInput;
+import java.util.ArrayList;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class ModelReleases implements SubjectLoader<ModelRelease> {
 
+    private static final int MAX_DESCRIPTION = 200;
     private static final String NOT_FOUND = "problem.not-found";
 
     private record Active() {}
@@ -136,24 +139,38 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
         return all;
     }
 
-    /** Everything that the check finds, including notices. */
+    /** Everything that the check finds, including notices, and the later changes that a pending release would undo. */
     public List<ModelFault> problems(ModelRelease release) {
-        return checks.faults(ownFiles(release.id()));
+        List<ModelFault> problems = new ArrayList<>(checks.faults(ownFiles(release.id())));
+        if (release.isPending()) {
+            ModelRelease active = active();
+            merge(release, active).ifPresent(it -> problems.addAll(0, it.problems(active.number())));
+        }
+        return problems;
+    }
+
+    /** Present if the release has never been active and its base has been superseded. */
+    Optional<ReleaseMerge> merge(ModelRelease release, ModelRelease active) {
+        return Optional.ofNullable(release.base())
+                .filter(base -> release.activatedAt() == null && !base.equals(active.id()))
+                .map(base -> new ReleaseMerge(ownFiles(base), ownFiles(release.id()), ownFiles(active.id())));
     }
 
     /** Denied while a problem blocks the release. */
     public Permission withoutProblems(ModelRelease release) {
-        return Permission.granted().unless(!problems(release).isEmpty(), () -> new StateMoved("problem.model-release-problems"));
+        return Permission.granted().unless(problems(release).stream().anyMatch(release::isBlockedBy), () -> new StateMoved("problem.model-release-problems"));
     }
 
-    /** Starts a draft with these files, based on the active release. */
+    /** @param base the release that was active when the caller put the files together */
     @Transactional
-    public ModelRelease draft(String description, Map<String, byte[]> files) {
+    public ModelRelease draft(String description, UUID base, Map<String, byte[]> files) {
+        if (description.length() > MAX_DESCRIPTION || description.chars().anyMatch(Character::isISOControl)) {
+            throw new BadInput("problem.model-release-description", MAX_DESCRIPTION);
+        }
         deployments.lock();
-        UUID base = active().id();
         SortedMap<String, byte[]> own = ReleaseFiles.withoutShipped(files, table.files(base));
         ReleaseFiles.requireWithinLimits(own);
-        ModelRelease draft = table.addDraft(description, base, own);
+        ModelRelease draft = table.addDraft(description.strip(), base, own);
         trail.record(ReleaseRecords.entry(ReleaseStatus.DRAFT.event(), draft));
         return draft;
     }

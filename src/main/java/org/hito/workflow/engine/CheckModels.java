@@ -19,11 +19,7 @@ public final class CheckModels {
     public static boolean usable(Path path, PrintStream out) {
         RegionFolder folder = RegionFolder.read(path);
         List<ModelFault> faults = new ArrayList<>(folder.faults());
-        try {
-            faults.addAll(new RegionModels(ModelDeployment.models(), folder.files()).faults());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        faults.addAll(new RegionModels(ShippedModels.files(), folder.files()).faults());
         faults.forEach(out::println);
         faults.removeIf(ModelFault::warning);
         out.println(

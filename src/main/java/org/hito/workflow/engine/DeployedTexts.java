@@ -38,7 +38,7 @@ public class DeployedTexts {
     }
 
     /** Loads outside the map's lock, because a thread that waits for it may hold the last database connection. */
-    private Map<String, String> regional(String deployment) {
+    Map<String, String> regional(String deployment) {
         Map<String, String> known = regional.get(deployment);
         if (known == null) {
             known = load(deployment);
@@ -49,10 +49,6 @@ public class DeployedTexts {
 
     private Map<String, String> load(String deployment) {
         SortedMap<String, byte[]> files = DeployedRegion.files(repository, deployment);
-        try {
-            return files.isEmpty() ? Map.of() : new RegionModels(ModelDeployment.models(), files).english();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return files.isEmpty() ? Map.of() : new RegionModels(ShippedModels.files(), files).english();
     }
 }

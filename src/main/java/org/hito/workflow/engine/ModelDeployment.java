@@ -1,5 +1,9 @@
 package org.hito.workflow.engine;
 
+import org.camunda.bpm.engine.ProcessEnginePersistenceException;
+import org.camunda.bpm.engine.ProcessEngineException;
+import org.hito.platform.StateMoved;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.ApplicationEventPublisher;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -43,58 +47,61 @@ public class ModelDeployment implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(ModelDeployment.class);
     static final String NAME = "hito";
-    private static final List<String> ENDINGS = List.of(".bpmn", ".dmn", ".form");
+    
 
     private final RepositoryService repository;
     private final Trail trail;
     private final TransactionTemplate transaction;
     private final RegionSource region;
-    private final AllTexts texts;
     private final SealedModels sealed;
     private boolean running;
     private final Deployments deployments;
     private final ApplicationEventPublisher events;
+    private final String folder;
 
     ModelDeployment(
             RepositoryService repository,
             Trail trail,
             TransactionTemplate transaction,
             RegionSource region,
-            AllTexts texts,
-            SealedModels sealed, Deployments deployments, ApplicationEventPublisher events) {
+            SealedModels sealed, Deployments deployments, ApplicationEventPublisher events, @Value("${hito.models-dir:}") String folder) {
         this.repository = repository;
         this.trail = trail;
         this.transaction = transaction;
         this.region = region;
-        this.texts = texts;
         this.sealed = sealed;
         this.deployments = deployments;
         this.events = events;
+        this.folder = folder.strip();
     }
 
     @Override
     public void start() {
-        try {
-            RegionModels all = region.with(models());
-            deploy(all.together());
-            sealed.seal();
-            transaction.executeWithoutResult(status -> events.publishEvent(new ModelsDeployed()));
-            texts.putFirst(all.english(), Locale.ENGLISH);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        start(folder, ShippedModels.files());
         running = true;
     }
 
-    /** Content by name ({@code bpmn/<module>/<file>}), equal from a folder and from a jar. */
-    static SortedMap<String, byte[]> models() throws IOException {
-        return ShippedModels.files();
+    /** @param setting the value of {@code hito.models-dir} */
+    void start(String setting, SortedMap<String, byte[]> shipped) {
+        transaction.executeWithoutResult(status -> {
+            deployments.lock();
+            deploy(new RegionModels(shipped, region.choose(setting)).together());
+            sealed.seal();
+            events.publishEvent(new ModelsDeployed());
+        });
     }
 
     /** Deploys these own files with the shipped ones, in the caller's transaction. */
     public void activate(SortedMap<String, byte[]> own) {
         deployments.lock();
-        store(new RegionModels(ShippedModels.files(), own).together());
+        try {
+            store(new RegionModels(ShippedModels.files(), own).together());
+        } catch (ProcessEnginePersistenceException outage) {
+            throw outage;
+        } catch (ProcessEngineException rejected) {
+            LOG.warn("The engine rejected a release", rejected);
+            throw new StateMoved("problem.model-release-engine", String.valueOf(rejected.getMessage()));
+        }
         sealed.seal();
         events.publishEvent(new ModelsDeployed());
     }

@@ -17,7 +17,7 @@ public record RegionFolder(SortedMap<String, byte[]> files, List<ModelFault> fau
     public static final List<String> ENGLISH = List.of("i18n/models_en.properties", "i18n/forms_en.properties");
 
     private static final String MODEL =
-            "bpmn/[a-z]+/[a-z]+(-[a-z]+)*\\.(bpmn|dmn)|forms/[a-z]+/[a-z0-9]+(-[a-z0-9]+)*\\.form";
+            "bpmn/[a-z]{1,40}/[\\w-]{1,200}\\.(bpmn|dmn)|forms/[a-z]{1,40}/[\\w-]{1,200}\\.form";
 
     public static RegionFolder read(Path folder) {
         if (!Files.isDirectory(folder)) {
@@ -30,9 +30,9 @@ public record RegionFolder(SortedMap<String, byte[]> files, List<ModelFault> fau
         try (Stream<Path> all = Files.walk(folder)) {
             for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
                 String name = folder.relativize(file).toString().replace('\\', '/');
-                if (name.matches(MODEL) || ENGLISH.contains(name)) {
+                if (isReadable(name)) {
                     files.put(name, Files.readAllBytes(file));
-                } else if (!name.matches("(.*/)?\\..*|.*\\.(md|txt|png|svg)")) {
+                } else if (!isIgnored(name)) {
                     faults.add(ModelFault.error(name, "", "file-name", String.join(", ", ENGLISH)));
                 }
             }
@@ -40,5 +40,15 @@ public record RegionFolder(SortedMap<String, byte[]> files, List<ModelFault> fau
             throw new UncheckedIOException(e);
         }
         return new RegionFolder(files, faults);
+    }
+
+    /** Whether Hito reads a file of this name. */
+    public static boolean isReadable(String name) {
+        return name.matches(MODEL) || ENGLISH.contains(name);
+    }
+
+    /** Notes, pictures, hidden files, and what Windows and macOS add to folders and archives. */
+    public static boolean isIgnored(String name) {
+        return name.matches("(?is)(.*/)?(\\..*|__MACOSX/.*|Thumbs\\.db|desktop\\.ini)|.*\\.(md|txt|png|svg)");
     }
 }

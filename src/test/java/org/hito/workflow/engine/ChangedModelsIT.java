@@ -23,7 +23,7 @@ import org.hito.platform.MovableClock;
 import org.hito.platform.startup.StartupRefused;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
+import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.region.RegionModels;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -32,8 +32,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 
 /** What happens to running work and to a start when a region's models change. */
-@HitoTest(properties = "hito.test.alone=region-models")
-class ChangedModelsIT {
+class ChangedModelsIT extends ReleaseTestBase {
 
     private static final String MODEL = "bpmn/creation/phase-mobilisation.bpmn";
     private static final String STEP = "UserTask_FormulateHypothesis";
@@ -51,32 +50,14 @@ class ChangedModelsIT {
     TaskService tasks;
 
     @Autowired
-    CreationScene creation;
-
-    @Autowired
     ExecutorTurn executor;
 
-    @Autowired
-    MovableClock clock;
-
-    @Autowired
-    MockMvc mvc;
-
-    @Autowired
-    As as;
-
-    @AfterEach
-    void restoreShippedModels() throws IOException {
-        // Deployments are ordered by time, so none may be dated in the future.
-        clock.release();
-        deployment.deploy(ModelDeployment.models());
-        deployment.start();
-    }
+    
 
     @Test
-    void running_work_shows_the_diagram_steps_and_texts_of_its_own_version() throws IOException {
+    void running_work_shows_the_diagram_steps_and_texts_of_its_own_version() {
         deploy(
-                shipped().replace("Formular la hipótesis", "Plantear la apuesta"),
+                shipped(MODEL).replace("Formular la hipótesis", "Plantear la apuesta"),
                 Map.of(
                         "i18n/models_en.properties",
                         "phase-mobilisation.%1$s=State the bet\nphase-mobilisation.%1$s.documentation=Earlier help"
@@ -89,7 +70,7 @@ class ChangedModelsIT {
                 + repository.getProcessDefinition(task.getProcessDefinitionId()).getVersion();
         String diagram = "/initiatives/" + stage.initiative() + "/diagram/" + task.getProcessInstanceId();
 
-        deploy(shipped().replace(STEP, "UserTask_Replacement").replace("Valorar el entorno", "Paso nuevo"), Map.of());
+        deploy(shipped(MODEL).replace(STEP, "UserTask_Replacement").replace("Valorar el entorno", "Paso nuevo"), Map.of());
 
         assertThat(page(stage, diagram, "es"))
                 .contains("Plantear la apuesta", xml)
@@ -114,7 +95,7 @@ class ChangedModelsIT {
     @Test
     void an_error_in_deployed_models_is_shown_and_only_a_new_one_stops_the_start(@TempDir Path folder)
             throws IOException {
-        String faulty = shipped().replace("id=\"" + STEP + "\"", "id=\"" + STEP + "\" camunda:candidateUsers=\"ana\"");
+        String faulty = shipped(MODEL).replace("id=\"" + STEP + "\"", "id=\"" + STEP + "\" camunda:candidateUsers=\"ana\"");
         deploy(faulty, Map.of());
 
         deployment.start();
@@ -123,20 +104,20 @@ class ChangedModelsIT {
 
         Files.createDirectories(folder.resolve(MODEL).getParent());
         Files.writeString(folder.resolve(MODEL), faulty);
-        RegionSource source = new RegionSource(folder.toString(), repository);
-        assertThat(source.with(ModelDeployment.models()).together().get(MODEL))
+        deployment.start(folder.toString(), ShippedModels.files());
+        assertThat(releases.ownFiles(releases.active().id()).get(MODEL))
                 .asString(UTF_8)
                 .isEqualTo(faulty);
 
         Files.writeString(folder.resolve(MODEL), faulty.replace("${!checksMet}", "${now()}"));
-        assertThatThrownBy(() -> source.with(ModelDeployment.models()))
+        assertThatThrownBy(() -> deployment.start(folder.toString(), ShippedModels.files()))
                 .isInstanceOf(StartupRefused.class)
                 .hasMessageContaining("now()")
                 .hasMessageNotContaining("candidateUsers");
     }
 
     @Test
-    void a_duration_counts_from_when_its_timer_was_set() throws IOException {
+    void a_duration_counts_from_when_its_timer_was_set() {
         String timer =
                 """
                 <bpmn:boundaryEvent id="Timeout" attachedToRef="UserTask_FormulateHypothesis">
@@ -144,9 +125,9 @@ class ChangedModelsIT {
                 </bpmn:boundaryEvent>
                 <bpmn:sequenceFlow id="Flow_Timeout" sourceRef="Timeout" targetRef="UserTask_AssessEnvironment" />
                 """;
-        deploy(shipped().replace("</bpmn:process>", timer + "</bpmn:process>"), Map.of());
+        deploy(shipped(MODEL).replace("</bpmn:process>", timer + "</bpmn:process>"), Map.of());
         CreationScene.Stage stage = creation.registered();
-        Job job = management.createJobQuery().activityId("Timeout").singleResult();
+        Job job = management.createJobQuery().processInstanceId(task(stage).getProcessInstanceId()).activityId("Timeout").singleResult();
 
         clock.advance(Duration.ofDays(1));
         assertThat(executor.run(job.getId())).isFalse();
@@ -156,14 +137,12 @@ class ChangedModelsIT {
         assertThat(task(stage).getTaskDefinitionKey()).isEqualTo("UserTask_AssessEnvironment");
     }
 
-    private static String shipped() throws IOException {
-        return new String(ModelDeployment.models().get(MODEL), UTF_8);
-    }
+    
 
-    private void deploy(String model, Map<String, String> translations) throws IOException {
-        SortedMap<String, byte[]> region = new TreeMap<>(Map.of(MODEL, model.getBytes(UTF_8)));
-        translations.forEach((name, content) -> region.put(name, content.getBytes(UTF_8)));
-        deployment.deploy(new RegionModels(ModelDeployment.models(), region).together());
+    private void deploy(String model, Map<String, String> translations) {
+        Map<String, String> files = new TreeMap<>(translations);
+        files.put(MODEL, model);
+        activateUnchecked(files);
     }
 
     private Task task(CreationScene.Stage stage) {

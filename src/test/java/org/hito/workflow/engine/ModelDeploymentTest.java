@@ -24,14 +24,14 @@ class ModelDeploymentTest {
     void anUnchangedStartDeploysNothing() throws Exception {
         long before = repository.createDeploymentQuery().count();
 
-        deployment.deploy(ModelDeployment.models());
+        deployment.deploy(ShippedModels.files());
 
         assertThat(repository.createDeploymentQuery().count()).isEqualTo(before);
     }
 
     @Test
     void aFormOutsideTheSubsetStopsItNamingFileFieldAndReason() throws Exception {
-        SortedMap<String, byte[]> models = ModelDeployment.models();
+        SortedMap<String, byte[]> models = ShippedModels.files();
         models.put(
                 "forms/creation/broken.form",
                 """

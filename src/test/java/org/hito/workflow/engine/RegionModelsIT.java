@@ -18,7 +18,7 @@ import org.camunda.bpm.engine.RuntimeService;
 import org.hito.creation.phase.CreationScene;
 import org.hito.platform.startup.StartupRefused;
 import org.hito.platform.web.AllTexts;
-import org.hito.testing.HitoTest;
+import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.region.ModelFault;
 import org.hito.workflow.region.RegionModels;
 import org.junit.jupiter.api.Test;
@@ -28,8 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** What a region draws itself goes before what comes with Hito, is held to the method, and is never lost. */
-@HitoTest(properties = "hito.test.alone=region-models")
-class RegionModelsIT {
+class RegionModelsIT extends ReleaseTestBase {
 
     private static final Path REGION = Path.of("src/test/resources/region");
     private static final String MOBILISATION = "bpmn/creation/phase-mobilisation.bpmn";
@@ -44,9 +43,6 @@ class RegionModelsIT {
     RuntimeService runtime;
 
     @Autowired
-    CreationScene creation;
-
-    @Autowired
     Models models;
 
     @Autowired
@@ -56,16 +52,15 @@ class RegionModelsIT {
     AllTexts texts;
 
     @Test
-    void survivesThreeNewJarsAndWorkUnderWayKeepsItsModel() throws IOException {
-        SortedMap<String, byte[]> standard = ModelDeployment.models();
-        RegionModels own = new RegionSource(REGION.toString(), repository).with(standard);
-        deployment.deploy(own.together());
+    void survivesThreeNewJarsAndWorkUnderWayKeepsItsModel() {
+        SortedMap<String, byte[]> standard = ShippedModels.files();
+        deployment.start(REGION.toString(), standard);
         CreationScene.Stage stage = creation.registered();
         String running = definition(stage);
 
         for (int jar = 1; jar <= 3; jar++) {
             standard.put(MOBILISATION, newer(standard, jar));
-            deployment.deploy(new RegionSource("", repository).with(standard).together());
+            deployment.start("", standard);
         }
 
         assertThat(models.outline("phase-strategy", latest("phase-strategy")))
@@ -77,24 +72,20 @@ class RegionModelsIT {
         creation.work(stage);
         assertThat(definition(stage)).isEqualTo(running);
 
-        deployment.deploy(new RegionSource("none", repository).with(standard).together());
+        deployment.start("none", standard);
         assertThat(models.outline("phase-strategy", latest("phase-strategy")))
                 .extracting(Models.Part::id)
                 .doesNotContain("UserTask_MeasureWater");
     }
 
     @Test
-    void speaksEnglishWhereItGivesSomeAndNeverThatOfAnotherText() throws IOException {
-        texts.putFirst(
-                new RegionSource(REGION.toString(), repository)
-                        .with(ModelDeployment.models())
-                        .english(),
-                Locale.ENGLISH);
+    void speaksEnglishWhereItGivesSomeAndNeverThatOfAnotherText() {
+        deployment.start(REGION.toString(), ShippedModels.files());
 
         assertThat(english("phase-strategy.UserTask_MeasureWater")).isEqualTo("Measure the water");
         assertThat(english("creation.write-narrative.narrative")).isNull();
         assertThat(english("creation.write-narrative")).isEqualTo("Write the narrative");
-        texts.putFirst(Map.of(), Locale.ENGLISH);
+        deployment.start("none", ShippedModels.files());
     }
 
     private String definition(CreationScene.Stage stage) {
@@ -123,7 +114,7 @@ class RegionModelsIT {
             """)
     void eachFaultNamesFileElementAndMend(String file, String was, String is, String told, @TempDir Path folder)
             throws IOException {
-        SortedMap<String, byte[]> standard = ModelDeployment.models();
+        SortedMap<String, byte[]> standard = ShippedModels.files();
         String name = "bpmn/" + file;
         String model = new String(standard.get(name), StandardCharsets.UTF_8);
         assertThat(model).contains(was);
@@ -135,13 +126,13 @@ class RegionModelsIT {
                 .anySatisfy(it -> assertThat(it).startsWith(name).contains(told));
         Files.createDirectories(folder.resolve(name).getParent());
         Files.write(folder.resolve(name), region.get(name));
-        assertThatThrownBy(() -> new RegionSource(folder.toString(), repository).with(standard))
+        assertThatThrownBy(() -> deployment.start(folder.toString(), standard))
                 .isInstanceOf(StartupRefused.class);
     }
 
     @Test
-    void whatComesWithHitoKeepsItsOwnRules() throws IOException {
-        SortedMap<String, byte[]> standard = ModelDeployment.models();
+    void whatComesWithHitoKeepsItsOwnRules() {
+        SortedMap<String, byte[]> standard = ShippedModels.files();
 
         assertThat(new RegionModels(standard, standard).faults()).isEmpty();
     }

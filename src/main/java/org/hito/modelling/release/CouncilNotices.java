@@ -1,0 +1,45 @@
+package org.hito.modelling.release;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.hito.council.body.Bodies;
+import org.hito.council.body.BodyKind;
+import org.hito.identity.community.SettingChanged;
+import org.hito.workflow.task.Notices;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+/** Notifies the promoter council when administrators may change, or have changed, the processes without its vote. */
+@Component
+class CouncilNotices {
+
+    private final Notices notices;
+    private final Bodies bodies;
+    private final ApprovalSetting approval;
+
+    CouncilNotices(Notices notices, Bodies bodies, ApprovalSetting approval) {
+        this.notices = notices;
+        this.bodies = bodies;
+        this.approval = approval;
+    }
+
+    @EventListener
+    void settingChanged(SettingChanged changed) {
+        if (changed.setting().equals(approval.name())) {
+            send(approval.isVoteRequired() ? "model-release.vote-required" : "model-release.vote-waived", Map.of());
+        }
+    }
+
+    void activatedWithoutVote(ModelRelease release) {
+        send("model-release.activated", Map.of("number", release.number(), "path", release.path() + "/changes"));
+    }
+
+    private void send(String event, Map<String, Object> arguments) {
+        List<String> recipients = bodies.all().stream()
+                .filter(it -> it.kind() == BodyKind.PROMOTER_COUNCIL && it.initiative() == null)
+                .flatMap(it -> Stream.of("chair", "member").map(role -> Notices.key(role, it.id())))
+                .toList();
+        notices.put(recipients, event, arguments, null);
+    }
+}

@@ -1,0 +1,80 @@
+package org.hito.modelling.release;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.hito.workflow.region.ModelFault;
+import org.hito.workflow.region.RegionFolder;
+
+/**
+ * Combines a draft with a release that was activated after the draft was started. Models and forms are merged file by file,
+ * and English texts key by key.
+ *
+ * @param base the own files from which both started
+ */
+record ReleaseMerge(Map<String, byte[]> base, Map<String, byte[]> draft, Map<String, byte[]> active) {
+
+    /** One problem for each later change that activating the draft would undo. */
+    List<ModelFault> problems(int activeNumber) {
+        Set<String> undone = ReleaseFiles.differing(base, active);
+        undone.retainAll(ReleaseFiles.differing(draft, active));
+        return undone.stream().map(name -> ModelFault.error(name, "", conflicts(name) ? "conflict" : "outdated", activeNumber)).toList();
+    }
+
+    /** The active files with the draft's changes. The draft wins a conflict, as its problem has announced. */
+    Map<String, byte[]> merged() {
+        Map<String, byte[]> merged = apply(base, draft, active);
+        RegionFolder.ENGLISH.stream().filter(this::changedInBoth).forEach(name -> mergedTexts(name).ifPresent(it -> merged.put(name, it)));
+        return merged;
+    }
+
+    private boolean conflicts(String name) {
+        return changedInBoth(name) && !(RegionFolder.ENGLISH.contains(name) && mergedTexts(name).isPresent());
+    }
+
+    private boolean changedInBoth(String name) {
+        return !Arrays.equals(base.get(name), draft.get(name)) && !Arrays.equals(base.get(name), active.get(name));
+    }
+
+    /** Empty if one of the files is malformed. */
+    private Optional<byte[]> mergedTexts(String name) {
+        try {
+            Properties merged = new Properties();
+            merged.putAll(apply(texts(base, name), texts(draft, name), texts(active, name)));
+            StringWriter written = new StringWriter();
+            merged.store(written, null);
+            String lines = written.toString().lines().filter(it -> !it.startsWith("#")).sorted().collect(Collectors.joining("\n", "", "\n"));
+            return Optional.of(lines.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException | IllegalArgumentException malformed) {
+            return Optional.empty();
+        }
+    }
+
+    private static Properties texts(Map<String, byte[]> files, String name) throws IOException {
+        Properties texts = new Properties();
+        texts.load(new StringReader(new String(files.getOrDefault(name, new byte[0]), StandardCharsets.UTF_8)));
+        return texts;
+    }
+
+    /** A copy of the target with the changes from before to after. */
+    private static <K, V> Map<K, V> apply(Map<K, V> before, Map<K, V> after, Map<K, V> target) {
+        Map<K, V> result = new HashMap<>(target);
+        result.keySet().removeIf(key -> before.containsKey(key) && !after.containsKey(key));
+        after.forEach((key, value) -> {
+            if (!Objects.deepEquals(value, before.get(key))) {
+                result.put(key, value);
+            }
+        });
+        return result;
+    }
+}

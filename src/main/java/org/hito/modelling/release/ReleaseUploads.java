@@ -1,0 +1,61 @@
+package org.hito.modelling.release;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.platform.BadInput;
+import org.hito.platform.TooLarge;
+import org.springframework.stereotype.Component;
+import org.springframework.web.multipart.MultipartFile;
+
+/** Turns an administrator's upload into a new draft, or adds it to an existing one. */
+@Component
+public class ReleaseUploads {
+
+    public static final int MAX_UPLOAD_BYTES = 5 << 20;
+    public static final String DEFAULT_MODULE = "creation";
+
+    private final ModelReleases releases;
+    private final People people;
+
+    ReleaseUploads(ModelReleases releases, People people) {
+        this.releases = releases;
+        this.people = people;
+    }
+
+    /** An archive is a whole release, like a folder. Single files are changes to the active release. */
+    public ModelRelease createDraft(String description, List<MultipartFile> sent, String module) throws IOException {
+        people.require(Role.ADMINISTRATOR);
+        UUID active = releases.active().id();
+        UploadedFiles upload = read(sent, active, module);
+        SortedMap<String, byte[]> files = upload.hasArchive() ? new TreeMap<>() : releases.ownFiles(active);
+        files.putAll(upload.files());
+        return releases.draft(description, active, files);
+    }
+
+    public ModelRelease addTo(ModelRelease draft, int revision, List<MultipartFile> sent, String module) throws IOException {
+        releases.mayEdit(draft).require();
+        return releases.save(draft.id(), revision, read(sent, draft.id(), module).files(), Set.of());
+    }
+
+    private UploadedFiles read(List<MultipartFile> sent, UUID release, String module) throws IOException {
+        long size = sent.stream().mapToLong(MultipartFile::getSize).sum();
+        if (size == 0) {
+            throw new BadInput("problem.model-release-no-file");
+        }
+        if (size > MAX_UPLOAD_BYTES) {
+            throw new TooLarge("problem.model-release-upload-too-large", TooLarge.megabytes(MAX_UPLOAD_BYTES));
+        }
+        UploadedFiles upload = new UploadedFiles(releases.allFiles(release).keySet(), module);
+        for (MultipartFile file : sent) {
+            upload.add(Objects.requireNonNullElse(file.getOriginalFilename(), ""), file.getBytes());
+        }
+        return upload;
+    }
+}

@@ -1,0 +1,99 @@
+package org.hito.modelling.release;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.hito.platform.BadInput;
+import org.hito.workflow.region.RegionFolder;
+import org.springframework.util.StringUtils;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Collects uploaded archives and single files under the names that they have in a release. */
+final class UploadedFiles {
+
+    /** The layout of {@code hito.models-dir}, inside any wrapping folders. */
+    private static final Pattern LAID_OUT = Pattern.compile("(?i)(?:.*/)?((?:bpmn|forms)/[^/]+/)[^/]+");
+
+    private static final Pattern MODEL_ID = Pattern.compile("<(?:\\w{1,20}:)?(?:process|decision)\\b[^<>]*?\\sid=\"([\\w-]+)\"");
+
+    private final SortedMap<String, byte[]> files = new TreeMap<>();
+    private final Set<String> knownNames;
+    private final String module;
+    private boolean hasArchive;
+
+    /**
+     * @param knownNames the files that an uploaded one may replace
+     * @param module the folder for new files that come without one
+     */
+    UploadedFiles(Set<String> knownNames, String module) {
+        this.knownNames = knownNames;
+        this.module = module;
+    }
+
+    void add(String fileName, byte[] content) {
+        if (ReleaseArchive.isArchive(content) || fileName.endsWith(".zip")) {
+            hasArchive = true;
+            ReleaseArchive.read(content, this::addFile);
+        } else {
+            addFile(fileName, content);
+        }
+    }
+
+    SortedMap<String, byte[]> files() {
+        return files;
+    }
+
+    boolean hasArchive() {
+        return hasArchive;
+    }
+
+    private void addFile(String path, byte[] content) {
+        String name = nameInRelease(path, content);
+        if (!RegionFolder.isReadable(name)) {
+            throw new BadInput("problem.model-release-file-name", path);
+        }
+        if (files.put(name, content) != null) {
+            throw new BadInput("problem.model-release-file-twice", name);
+        }
+        ReleaseFiles.requireWithinLimits(files);
+    }
+
+    private String nameInRelease(String path, byte[] content) {
+        String fileName = path.substring(path.lastIndexOf('/') + 1);
+        String stem = fileName.replaceFirst("\\.[^.]*$", "");
+        String ending = fileName.substring(stem.length()).toLowerCase(Locale.ROOT);
+        if (ending.equals(".properties")) {
+            return "i18n/" + fileName.toLowerCase(Locale.ROOT);
+        }
+        Matcher laidOut = LAID_OUT.matcher(path);
+        if (laidOut.matches()) {
+            String name = laidOut.group(1).toLowerCase(Locale.ROOT) + stem + ending;
+            return known(name).orElse(name);
+        }
+        // Camunda Modeler proposes names such as diagram_1.bpmn, so the id decides.
+        String byId = "/" + id(ending, content).orElse(stem) + ending;
+        return known(byId).orElse((ending.equals(".form") ? "forms/" : "bpmn/") + module + byId);
+    }
+
+    private Optional<String> known(String suffix) {
+        return knownNames.stream().filter(it -> StringUtils.endsWithIgnoreCase(it, suffix)).findFirst();
+    }
+
+    /** Empty for a malformed file, which the check reports later. */
+    private static Optional<String> id(String ending, byte[] content) {
+        if (!ending.equals(".form")) {
+            return MODEL_ID.matcher(new String(content, StandardCharsets.UTF_8)).results().findFirst().map(it -> it.group(1));
+        }
+        try {
+            return JsonMapper.shared().readTree(content).path("id").stringValueOpt();
+        } catch (JacksonException malformed) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package org.hito.workflow.engine;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.hito.platform.scheduling.Scheduling;
+import org.hito.platform.web.AllTexts;
+import org.hito.workflow.region.ModelFault;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.dao.DataAccessException;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.event.TransactionalEventListener;
+
+/**
+ * Keeps the English texts and the problems of the active release in memory. Models, forms and tables need no such refresh,
+ * because their caches are keyed by version.
+ */
+@Component
+class ActiveRegion implements RegionProblems {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ActiveRegion.class);
+
+    private String loadedDeployment = "";
+    private volatile List<ModelFault> faults = List.of();
+
+    private final Deployments deployments;
+    private final DeployedTexts deployedTexts;
+    private final AllTexts texts;
+    private final ModelChecks checks;
+
+    ActiveRegion(Deployments deployments, DeployedTexts deployedTexts, AllTexts texts, ModelChecks checks) {
+        this.deployments = deployments;
+        this.deployedTexts = deployedTexts;
+        this.texts = texts;
+        this.checks = checks;
+    }
+
+    @TransactionalEventListener(ModelsDeployed.class)
+    synchronized void refresh() {
+        deployments.latest().map(Deployments.Deployed::id).filter(id -> !id.equals(loadedDeployment)).ifPresent(this::load);
+    }
+
+    /** Picks up an activation on another instance of Hito. The health check reports a database outage. */
+    @Scheduled(initialDelayString = "10s", fixedDelayString = "10s", scheduler = Scheduling.FREQUENT)
+    void poll() {
+        try {
+            refresh();
+        } catch (DataAccessException e) {
+            LOG.debug("The active release cannot be read", e);
+        }
+    }
+
+    private void load(String deployment) {
+        texts.putFirst(deployedTexts.regional(deployment), Locale.ENGLISH);
+        faults = checks.faults(deployments.ownFiles(deployment)).stream().filter(ModelFault::blocksUpload).toList();
+        faults.forEach(it -> LOG.warn("Regional model {}", it));
+        loadedDeployment = deployment;
+    }
+
+    @Override
+    public List<Problem> problems() {
+        SortedMap<String, String> details = new TreeMap<>();
+        for (ModelFault fault : faults) {
+            String detail = (fault.element() + " " + fault.message(LocaleContextHolder.getLocale())).strip();
+            details.merge(fault.file(), detail, (first, second) -> first + " " + second);
+        }
+        return details.entrySet().stream().map(it -> new Problem(it.getKey(), it.getValue())).toList();
+    }
+}
