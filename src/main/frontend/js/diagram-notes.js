@@ -62,7 +62,7 @@ function spots(step, { width, height }) {
 /** What is on the picture as it was drawn: a name may be longer than the model says. */
 function drawn(viewer) {
   const registry = viewer.get("elementRegistry");
-  return onPicture(viewer, (it) => !it.waypoints).map((it) => {
+  return onPicture(viewer, (it) => !it.waypoints && !["bpmn:Participant", "bpmn:Lane"].includes(it.type)).map((it) => {
     const { x, y, width, height } = registry.getGraphics(it).querySelector(".djs-visual").getBBox();
     return { x: it.x + x, y: it.y + y, width, height, holds: it.children?.length > 0 };
   });

@@ -1,7 +1,6 @@
 package org.hito.workflow.engine;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,9 +13,9 @@ import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.Gateway;
 import org.camunda.bpm.model.bpmn.instance.Process;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
-import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
+import org.camunda.bpm.model.bpmn.instance.Task;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.workflow.engine.Models.Kind;
 import org.hito.workflow.engine.Models.Step;
@@ -26,16 +25,12 @@ import org.jspecify.annotations.Nullable;
 /** Reads from a model what people need for following it. */
 final class ModelSteps {
 
-    private static final double ROW_HEIGHT = 120;
-
     private ModelSteps() {}
 
-    /** Named steps from left to right, row by row, as the diagram is laid out. */
+    /** Named steps in the order of the flow. */
     static List<Step> of(BpmnModelInstance model) {
-        List<FlowNode> nodes = new ArrayList<>(model.getModelElementsByType(FlowNode.class));
+        List<FlowNode> nodes = FlowOrder.of(model);
         nodes.removeIf(it -> it instanceof Gateway || it instanceof SubProcess || it.getName() == null);
-        nodes.sort(Comparator.<FlowNode>comparingLong(it -> Math.round(y(it) / ROW_HEIGHT))
-                .thenComparingDouble(ModelSteps::x));
         return nodes.stream()
                 .map(it -> new Step(
                         it.getId(),
@@ -131,22 +126,6 @@ final class ModelSteps {
         if (node instanceof CallActivity) {
             return Kind.CALL;
         }
-        return node instanceof ServiceTask ? Kind.AUTOMATIC : Kind.EVENT;
-    }
-
-    private static double x(FlowNode node) {
-        return node.getDiagramElement() == null
-                ? 0
-                : ((org.camunda.bpm.model.bpmn.instance.bpmndi.BpmnShape) node.getDiagramElement())
-                        .getBounds()
-                        .getX();
-    }
-
-    private static double y(FlowNode node) {
-        if (node.getDiagramElement() == null) {
-            return 0;
-        }
-        var bounds = ((org.camunda.bpm.model.bpmn.instance.bpmndi.BpmnShape) node.getDiagramElement()).getBounds();
-        return bounds.getY() + bounds.getHeight() / 2;
+        return node instanceof Task ? Kind.AUTOMATIC : Kind.EVENT;
     }
 }

@@ -10,13 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.w3c.dom.Element;
 
-/** Where a model draws its nodes, flows and labels. */
-record Diagram(Map<String, Rectangle2D> shapes, Map<String, List<Point2D>> edges, Map<String, Rectangle2D> labels) {
+/** Where a model draws its pool and lanes, nodes, flows and labels. */
+record Diagram(Map<String, Rectangle2D> swimlanes, Map<String, Rectangle2D> shapes, Map<String, List<Point2D>> edges, Map<String, Rectangle2D> labels) {
 
     static Diagram of(ModelFile model) {
-        Diagram diagram = new Diagram(new LinkedHashMap<>(), new LinkedHashMap<>(), new LinkedHashMap<>());
+        Diagram diagram = new Diagram(new LinkedHashMap<>(), new LinkedHashMap<>(), new LinkedHashMap<>(), new LinkedHashMap<>());
         for (Element shape : model.elements("BPMNShape")) {
-            diagram.shapes.put(
+            Map<String, Rectangle2D> kind = shape.hasAttribute("isHorizontal") ? diagram.swimlanes : diagram.shapes;
+            kind.put(
                     shape.getAttribute("bpmnElement"),
                     ModelFile.child(shape, "Bounds").map(Diagram::rectangle).orElseThrow());
             diagram.label(shape);
@@ -50,6 +51,7 @@ record Diagram(Map<String, Rectangle2D> shapes, Map<String, List<Point2D>> edges
     /** Everything drawn, labels included. */
     Rectangle2D extent() {
         Rectangle2D all = (Rectangle2D) shapes.values().iterator().next().clone();
+        swimlanes.values().forEach(all::add);
         shapes.values().forEach(all::add);
         labels.values().forEach(all::add);
         edges.values().forEach(points -> points.forEach(all::add));

@@ -102,8 +102,9 @@ class ModelCodeTest {
     @Test
     void hasTheDelegateOfEveryServiceTaskAndNoOther() throws IOException {
         Set<String> called = ModelFile.processes().stream()
-                .flatMap(model -> model.elements("serviceTask").stream())
+                .flatMap(model -> model.nodes().stream())
                 .map(task -> camunda(task, "delegateExpression"))
+                .filter(expression -> !expression.isEmpty())
                 .map(expression -> expression.substring(2, expression.length() - 1))
                 .collect(Collectors.toCollection(TreeSet::new));
         called.addAll(released(Pattern.compile("\\$\\{(\\w+Delegate)}")));

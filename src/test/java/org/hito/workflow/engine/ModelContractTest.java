@@ -10,11 +10,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
@@ -29,6 +32,8 @@ class ModelContractTest {
             Map.entry("intermediateCatchEvent", "CatchEvent"),
             Map.entry("userTask", "UserTask"),
             Map.entry("serviceTask", "ServiceTask"),
+            // These were released as service tasks, and element ids are permanent.
+            Map.entry("businessRuleTask", "ServiceTask"),
             Map.entry("callActivity", "CallActivity"),
             Map.entry("subProcess", "SubProcess"),
             Map.entry("exclusiveGateway", "Gateway"),
@@ -36,7 +41,7 @@ class ModelContractTest {
 
     /** What else may stand in a process; a script, a class or a listener is none of it. */
     private static final Set<String> OTHER_ELEMENTS = Set.of(
-            "process",
+            "collaboration", "participant", "laneSet", "lane", "flowNodeRef", "process",
             "documentation",
             "extensionElements",
             "sequenceFlow",
@@ -81,6 +86,7 @@ class ModelContractTest {
     private static final Set<String> COMPLETIONS = Set.of("${roundClosed.test(execution)}");
     private static final String FACTS = "round|checksMet|activityValidated|resolution|outcome|advised"
             + "|gateOutcome|work|flagged|mustMet|decider|eligible|identityNeeded|admitted|moneyStopped|quartersLeft|choosing|founds|about|held|asksAgain|settled";
+    private static final String APPROVED = "${resolution == 'APPROVED' || resolution == 'APPROVED_WITH_CONDITIONS'}";
     private static final String REWORK_STEP = "UserTask_ReworkStep";
 
     static Stream<ModelFile> processes() {
@@ -148,8 +154,45 @@ class ModelContractTest {
     }
 
     @Test
-    void callsTheDelegateThatIsNamedAfterTheTask() {
-        assertThat(inAllProcesses("serviceTask")).isNotEmpty().allSatisfy(task -> {
+    void showsEveryTableThatAProcessAppliesAsABusinessRuleTask() {
+        Set<String> appliedByPages = Set.of("indicator-reading", "initiative-status");
+
+        assertThat(inAllProcesses("businessRuleTask"))
+                .extracting(task -> text(task, "documentation").replaceFirst(".*\\((.+)\\.dmn\\).*", "$1"))
+                .containsExactlyInAnyOrderElementsOf(decisions()
+                        .map(ModelFile::id)
+                        .filter(id -> !appliedByPages.contains(id))
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @MethodSource("approvals")
+    void approvesOnlyByAnExplicitCondition(String variable, String approval) {
+        Stream<List<String>> conditionsByGateway = processes()
+                .filter(model -> !model.id().equals("project-gate")) // passes the decision on to project-gating
+                .flatMap(model -> model.elements("exclusiveGateway").stream()
+                        .map(gateway -> leaving(model, gateway.getAttribute("id")).stream()
+                                .map(flow -> text(flow, "conditionExpression"))
+                                .toList()));
+
+        assertThat(conditionsByGateway.filter(conditions -> conditions.stream().anyMatch(it -> it.contains(variable))))
+                .isNotEmpty()
+                .allSatisfy(conditions -> assertThat(conditions).contains(approval));
+    }
+
+    static Stream<Arguments> approvals() {
+        return Stream.of(
+                Arguments.of("resolution", APPROVED),
+                Arguments.of("gateOutcome", "${gateOutcome == 'GO'}"),
+                Arguments.of("eligible", "${eligible}"),
+                Arguments.of("admitted", "${admitted}"),
+                Arguments.of("settled", "${settled}"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"serviceTask", "businessRuleTask"})
+    void callsTheDelegateThatIsNamedAfterTheTask(String type) {
+        assertThat(inAllProcesses(type)).isNotEmpty().allSatisfy(task -> {
             String name = task.getAttribute("id").substring("ServiceTask_".length());
             assertThat(camunda(task, "delegateExpression"))
                     .isEqualTo("${" + Character.toLowerCase(name.charAt(0)) + name.substring(1) + "Delegate}");
@@ -184,7 +227,7 @@ class ModelContractTest {
                 assertThat(flow.getAttribute("name")).isNotBlank();
                 boolean isDefault = flow.getAttribute("id").equals(gateway.getAttribute("default"));
                 assertThat(text(flow, "conditionExpression"))
-                        .matches(isDefault ? "" : "\\$\\{!?(" + FACTS + ")( (==|>) ('[A-Z_]+'|\\d+))?}");
+                        .matches(isDefault ? "" : Pattern.quote(APPROVED) + "|\\$\\{!?(" + FACTS + ")( (==|>) ('[A-Z_]+'|\\d+))?}");
             });
         });
     }
