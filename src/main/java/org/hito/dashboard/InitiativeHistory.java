@@ -1,6 +1,7 @@
 package org.hito.dashboard;
 
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,8 @@ import org.hito.audit.PeopleNames;
 import org.hito.council.item.ItemTitles;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeAccess.Sight;
+import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
@@ -86,6 +89,7 @@ public class InitiativeHistory {
     private final TaskThings things;
     private final ItemTitles titles;
     private final Past past;
+    private final Initiatives initiatives;
 
     InitiativeHistory(
             History history,
@@ -99,7 +103,8 @@ public class InitiativeHistory {
             TrailSentences sentences,
             TaskThings things,
             ItemTitles titles,
-            Past past) {
+            Past past,
+            Initiatives initiatives) {
         this.history = history;
         this.sight = sight;
         this.access = access;
@@ -112,6 +117,7 @@ public class InitiativeHistory {
         this.things = things;
         this.titles = titles;
         this.past = past;
+        this.initiatives = initiatives;
     }
 
     @Transactional(readOnly = true)
@@ -142,6 +148,26 @@ public class InitiativeHistory {
     public Predicate<HistoryEntry> whole(UUID id) {
         UnaryOperator<HistoryEntry> readable = readable(id);
         return entry -> readable.apply(entry).equals(entry);
+    }
+
+    /** Those entries, of any initiatives, whose whole content the current user may read. */
+    @Transactional(readOnly = true)
+    public List<HistoryEntry> fullyReadable(List<HistoryEntry> entries) {
+        List<Initiative> concerned = initiatives.all(entries.stream()
+                .flatMap(it -> new AuditStream(it.stream()).initiative().stream())
+                .collect(Collectors.toSet()));
+        Map<UUID, Sight> sights = access.sights(concerned);
+        Set<Sight> readers = EnumSet.of(Sight.AUDIT, Sight.TEAM, Sight.BODY);
+        Map<UUID, HistorySight.Glance> glances = sight.on(concerned.stream()
+                .filter(it -> readers.contains(sights.get(it.id())))
+                .toList());
+        return entries.stream()
+                .filter(entry -> new AuditStream(entry.stream())
+                        .initiative()
+                        .map(glances::get)
+                        .filter(it -> it.cut(entry).equals(entry))
+                        .isPresent())
+                .toList();
     }
 
     /** Removes from an entry of this initiative what the acting person may not read. */

@@ -6,6 +6,7 @@
             "command",
             "council",
             "council :: *",
+            "dashboard",
             "document",
             "document :: *",
             "form",

@@ -1,0 +1,106 @@
+package org.hito.modelling.comparison;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.hito.modelling.comparison.FileChanges.Change;
+import org.hito.modelling.comparison.FileChanges.Status;
+import tools.jackson.core.JacksonException;
+
+/** All files of a release, including the standard ones, with the wording in which they are described. */
+record FileSet(Map<String, byte[]> files, Wording wording) {
+
+    private static final Pattern COMPARED = Pattern.compile(".*\\.(bpmn|dmn|form|properties)");
+
+    /** The id of the process, decision or form that a file defines. */
+    static String key(String file) {
+        return file.substring(file.lastIndexOf('/') + 1, file.lastIndexOf('.'));
+    }
+
+    byte[] content(String file) {
+        return Objects.requireNonNull(files.get(file));
+    }
+
+    /** One entry for each file that differs, in the order of the paths. */
+    List<FileChanges> changesSince(FileSet base) {
+        return Stream.concat(base.files.keySet().stream(), files.keySet().stream())
+                .distinct()
+                .filter(COMPARED.asMatchPredicate())
+                .filter(it -> !Arrays.equals(base.files.get(it), files.get(it)))
+                .sorted()
+                .map(it -> changesSince(base, it))
+                .toList();
+    }
+
+    private FileChanges changesSince(FileSet base, String file) {
+        Outline before = ifReadable(() -> base.outline(file)).orElse(Outline.EMPTY);
+        Outline after = ifReadable(() -> outline(file)).orElse(null);
+        if (after == null) {
+            return new FileChanges(file, file, Status.UNREADABLE, List.of());
+        }
+        List<Change> changes = new OutlineComparison(before, after, wording).changes();
+        if (!files.containsKey(file)) {
+            return new FileChanges(file, before.title(), Status.REMOVED, changes);
+        }
+        Status status = base.files.containsKey(file) ? Status.CHANGED : Status.ADDED;
+        return new FileChanges(file, after.title(), changes.isEmpty() ? Status.LAYOUT_ONLY : status, changes);
+    }
+
+    private Outline outline(String file) {
+        byte[] content = files.get(file);
+        if (content == null) {
+            return Outline.EMPTY;
+        }
+        return switch (file.substring(file.lastIndexOf('.'))) {
+            case ".bpmn" -> new ProcessOutline(key(file), content, this::form, wording).outline();
+            case ".dmn" -> new TableOutline(key(file), content, wording).outline();
+            case ".form" -> new FormOutline(file, content, wording).outline();
+            default -> translations(file, content);
+        };
+    }
+
+    private Optional<FormOutline> form(String id) {
+        return files.entrySet().stream()
+                .filter(it -> it.getKey().endsWith("/" + id + ".form"))
+                .findFirst()
+                .flatMap(it -> ifReadable(() -> new FormOutline(it.getKey(), it.getValue(), wording)));
+    }
+
+    private Outline translations(String file, byte[] content) {
+        Properties texts = new Properties();
+        try {
+            texts.load(new StringReader(new String(content, StandardCharsets.UTF_8)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        List<Part> parts = new ArrayList<>();
+        for (String key : new TreeSet<>(texts.stringPropertyNames())) {
+            String text = texts.getProperty(key);
+            Part part = new Part(key, wording.text("kind.translation"), wording.quote(text));
+            part.put("translation", wording.label("text"), text, text);
+            parts.add(part);
+        }
+        return new Outline(wording.textOr("translations." + key(file), file), parts, List.of());
+    }
+
+    /** A draft may contain a broken file, which the model check reports. */
+    private static <T> Optional<T> ifReadable(Supplier<T> reader) {
+        try {
+            return Optional.of(reader.get());
+        } catch (IllegalArgumentException | JacksonException unreadable) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package org.hito.modelling.comparison;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The content of a file in a form that can be compared.
+ *
+ * @param sequence the parts whose order matters, such as questions and rules
+ */
+record Outline(String title, List<Part> parts, List<Part> sequence) {
+
+    static final Outline EMPTY = new Outline("", List.of(), List.of());
+
+    Map<String, Part> byId() {
+        return parts.stream().collect(Collectors.toMap(Part::id, it -> it, (first, duplicate) -> first));
+    }
+}

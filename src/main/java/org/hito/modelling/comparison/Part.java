@@ -1,0 +1,25 @@
+package org.hito.modelling.comparison;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** A step, question, rule or translation, with everything about it except its layout. */
+record Part(String id, String kind, String name, Map<String, Property> properties) {
+
+    /**
+     * @param value what is compared
+     * @param text what is shown
+     */
+    record Property(String label, String value, String text) {}
+
+    Part(String id, String kind, String name) {
+        this(id, kind, name, new LinkedHashMap<>());
+    }
+
+    /** An empty value is the same as none. */
+    void put(String key, String label, String value, String text) {
+        if (!value.isEmpty()) {
+            properties.put(key, new Property(label, value, text));
+        }
+    }
+}

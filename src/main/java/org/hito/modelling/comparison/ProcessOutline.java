@@ -1,0 +1,193 @@
+package org.hito.modelling.comparison;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
+import org.w3c.dom.Element;
+import org.w3c.dom.Node;
+
+/** Outlines a BPMN file. A sequence flow counts as a property of its source, so redrawing the same arrow is no change. */
+final class ProcessOutline {
+
+    private static final Set<String> DRAWING = Set.of(
+            "collaboration", "laneSet", "textAnnotation", "association", "group", "category", "incoming", "outgoing");
+
+    private static final Set<String> CONTAINERS = Set.of("definitions", "process", "subProcess");
+
+    /** Editors add and remove attributes that have these values. */
+    private static final Map<String, String> DEFAULTS = Map.of("triggeredByEvent", "false", "isInterrupting", "true");
+
+    private static final Set<String> FLOW_ENDS = Set.of("sourceRef", "targetRef");
+
+    private final String process;
+    private final Wording wording;
+    private final ExpressionWording expressions;
+    private final Map<String, Element> nodes = new LinkedHashMap<>();
+    private final MultiValueMap<String, Element> flowsBySource = new LinkedMultiValueMap<>();
+    private final Map<String, String> formTitles = new HashMap<>();
+    private final Map<String, String> questionLabels = new HashMap<>();
+
+    /** @param forms finds a form of the same release by its id */
+    ProcessOutline(String process, byte[] content, Function<String, Optional<FormOutline>> forms, Wording wording) {
+        this.process = process;
+        this.wording = wording;
+        this.expressions = new ExpressionWording(wording);
+        collect(ModelXml.parse(content));
+        nodes.values().stream()
+                .map(it -> values(it).get("camunda.formRef"))
+                .filter(Objects::nonNull)
+                .distinct()
+                .forEach(id -> forms.apply(id).ifPresent(form -> {
+                    formTitles.put(id, form.title());
+                    questionLabels.putAll(form.labels());
+                }));
+    }
+
+    Outline outline() {
+        return new Outline(
+                wording.text("kind.process") + " " + name(process),
+                nodes.values().stream().map(this::part).toList(),
+                List.of());
+    }
+
+    private void collect(Element container) {
+        for (Element child : ModelXml.children(container)) {
+            if (ModelXml.name(child).equals("sequenceFlow")) {
+                flowsBySource.add(child.getAttribute("sourceRef"), child);
+            } else if (isPart(child)) {
+                nodes.put(child.getAttribute("id"), child);
+                collect(child);
+            }
+        }
+    }
+
+    private static boolean isPart(Node node) {
+        String name = ModelXml.name(node);
+        return node instanceof Element element
+                && element.hasAttribute("id")
+                && CONTAINERS.contains(ModelXml.name(element.getParentNode()))
+                && !DRAWING.contains(name)
+                && !name.equals("documentation")
+                && !name.endsWith("Characteristics");
+    }
+
+    private static Map<String, String> values(Element node) {
+        Map<String, String> values = ModelXml.flatten(node, it -> isPart(it) || DRAWING.contains(ModelXml.name(it)));
+        values.remove("default");
+        values.remove("camunda.formRefBinding", "deployment");
+        DEFAULTS.forEach(values::remove);
+        if (node.hasAttribute("attachedToRef")) {
+            values.putIfAbsent("cancelActivity", "true");
+        }
+        if (node.getParentNode() instanceof Element parent && ModelXml.name(parent).equals("subProcess")) {
+            values.put("parent", parent.getAttribute("id"));
+        }
+        return values;
+    }
+
+    private Part part(Element node) {
+        String id = node.getAttribute("id");
+        Part part = new Part(id, kind(node), name(id));
+        part.put("kind", wording.label("type"), ModelXml.name(node), kind(node));
+        values(node).forEach((key, value) -> part.put(key, wording.label(key), value, describe(key, value)));
+        List<Element> flows = outgoing(node);
+        part.put(
+                "next",
+                wording.label("next"),
+                flows.stream()
+                        .map(it -> it.getAttribute("targetRef") + " " + isDefault(node, it) + " " + flowValues(it))
+                        .collect(Collectors.joining("\n")),
+                flows.stream().map(it -> describeFlow(node, it)).collect(Collectors.joining("\n")));
+        return part;
+    }
+
+    private String describe(String key, String value) {
+        return switch (key) {
+            case "name", "documentation" -> value;
+            case "camunda.candidateGroups", "camunda.properties.property.recipients" ->
+                Stream.of(value.split(","))
+                        .map(String::strip)
+                        .map(it -> wording.messageOr("analysis.done-by." + it, wording.text("own-group", it)))
+                        .collect(Collectors.joining(", "));
+            case "camunda.formRef" -> wording.quote(formTitles.getOrDefault(value, value));
+            case "camunda.decisionRef" -> wording.quote(wording.messageOr("DecisionTable." + value, value));
+            case "camunda.delegateExpression" -> value.equals("${remindDelegate}") ? wording.text("reminder") : value;
+            case "camunda.dueDate" -> expressions.dueDate(value);
+            case "timerEventDefinition.timeDuration" -> expressions.duration(value);
+            case "timerEventDefinition.timeCycle" -> expressions.cycle(value);
+            case "attachedToRef", "parent", "messageEventDefinition.messageRef" -> reference(value);
+            default -> wording.value(value);
+        };
+    }
+
+    /** An exclusive gateway takes the first flow that applies, so only there does the order in the file matter. */
+    private List<Element> outgoing(Element node) {
+        boolean ordered = ModelXml.name(node).equals("exclusiveGateway");
+        return flowsBySource.getOrDefault(node.getAttribute("id"), List.of()).stream()
+                .sorted(Comparator.comparing((Element it) -> isDefault(node, it))
+                        .thenComparing(it -> ordered ? "" : it.getAttribute("targetRef")))
+                .toList();
+    }
+
+    private static boolean isDefault(Element source, Element flow) {
+        return source.hasAttribute("default") && source.getAttribute("default").equals(flow.getAttribute("id"));
+    }
+
+    private static Map<String, String> flowValues(Element flow) {
+        Map<String, String> values = ModelXml.flatten(flow, it -> FLOW_ENDS.contains(ModelXml.name(it)));
+        values.values().removeIf(String::isEmpty);
+        return values;
+    }
+
+    private String describeFlow(Element source, Element flow) {
+        Map<String, String> values = flowValues(flow);
+        String text = reference(flow.getAttribute("targetRef"));
+        String condition = values.remove("conditionExpression");
+        if (condition != null) {
+            text = wording.text("flow.if", text, expressions.condition(condition, questionLabels));
+        }
+        if (isDefault(source, flow)) {
+            text = wording.text("flow.otherwise", text);
+        }
+        values.computeIfPresent("name", (key, name) -> wording.translate(process + "." + flow.getAttribute("id"), name));
+        return values.isEmpty() ? text : text + " (" + String.join(", ", values.values()) + ")";
+    }
+
+    private String kind(Element node) {
+        return wording.textOr("kind." + ModelXml.name(node), ModelXml.name(node));
+    }
+
+    private String reference(String id) {
+        Element node = nodes.get(id);
+        return node == null || isNamed(id) ? name(id) : kind(node) + " " + name(id);
+    }
+
+    /** An unnamed element, usually a gateway, is identified by what follows it. */
+    private String name(String id) {
+        Element node = nodes.get(id);
+        if (node != null && isNamed(id)) {
+            return wording.quote(wording.translate(id.equals(process) ? id : process + "." + id, node.getAttribute("name")));
+        }
+        return flowsBySource.getOrDefault(id, List.of()).stream()
+                .map(it -> it.getAttribute("targetRef"))
+                .filter(this::isNamed)
+                .findFirst()
+                .map(it -> wording.text("unnamed", name(it)))
+                .orElse(id);
+    }
+
+    private boolean isNamed(String id) {
+        Element node = nodes.get(id);
+        return node != null && !node.getAttribute("name").isBlank();
+    }
+}

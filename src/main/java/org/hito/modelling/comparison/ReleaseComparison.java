@@ -1,0 +1,75 @@
+package org.hito.modelling.comparison;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.modelling.release.ModelRelease;
+import org.hito.modelling.release.ModelReleases;
+import org.hito.platform.web.AllTexts;
+import org.hito.workflow.engine.ShippedModels;
+import org.hito.workflow.region.RegionModels;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import org.springframework.util.ConcurrentLruCache;
+
+/** Compares releases in the reader's language. The caller checks access. */
+@Component("releaseComparison")
+public class ReleaseComparison {
+
+    private static final int CACHED_TRANSLATIONS = 16;
+
+    private final ModelReleases releases;
+    private final AllTexts messages;
+
+    /** Finding a release's English texts parses all its models. */
+    private final ConcurrentLruCache<ModelRelease, Map<String, String>> english =
+            new ConcurrentLruCache<>(CACHED_TRANSLATIONS, this::readEnglish);
+
+    ReleaseComparison(ModelReleases releases, AllTexts messages) {
+        this.releases = releases;
+        this.messages = messages;
+    }
+
+    /** A pending release is compared with the active one, which it would replace. Null stands for the standard files. */
+    public @Nullable ModelRelease comparedWith(ModelRelease release) {
+        return release.isPending() ? releases.active() : base(release);
+    }
+
+    public List<FileChanges> changes(ModelRelease release) {
+        return files(release).changesSince(files(comparedWith(release)));
+    }
+
+    /** The changes as they were submitted, whichever release is active now. */
+    public List<FileChanges> changesSinceBase(ModelRelease release) {
+        return files(release).changesSince(files(base(release)));
+    }
+
+    FileSet files(@Nullable ModelRelease release) {
+        Locale language = LocaleContextHolder.getLocale();
+        return new FileSet(
+                release == null ? ShippedModels.files() : releases.allFiles(release.id()),
+                new Wording(messages, language, key -> language.getLanguage().equals("en") ? english(release, key) : null));
+    }
+
+    private @Nullable ModelRelease base(ModelRelease release) {
+        UUID base = release.base();
+        return base == null ? null : releases.get(base);
+    }
+
+    private @Nullable String english(@Nullable ModelRelease release, String key) {
+        String own = release == null ? null : english.get(release).get(key);
+        return own == null ? messages.shipped(key, Locale.ENGLISH) : own;
+    }
+
+    private Map<String, String> readEnglish(ModelRelease release) {
+        RegionModels models = new RegionModels(ShippedModels.files(), releases.ownFiles(release.id()));
+        try {
+            return models.english();
+        } catch (RuntimeException brokenDraft) {
+            // The model check reports the broken file.
+            return Map.of();
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package org.hito.modelling.comparison;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.w3c.dom.Element;
+
+/** Outlines a DMN file: the decision, the columns of its table, and the rules with one property for each cell. */
+final class TableOutline {
+
+    private static final Set<String> DRAWING = Set.of(
+            "inputData", "requiredInput", "knowledgeSource", "authorityRequirement", "textAnnotation", "association", "exporter", "exporterVersion");
+
+    private static final Set<String> OWN_PARTS = Set.of("input", "output", "rule", "inputEntry", "outputEntry");
+
+    private final String decision;
+    private final Element definitions;
+    private final Wording wording;
+
+    TableOutline(String decision, byte[] content, Wording wording) {
+        this.decision = decision;
+        this.definitions = ModelXml.parse(content);
+        this.wording = wording;
+    }
+
+    Outline outline() {
+        Map<String, String> values = values(definitions);
+        values.keySet().removeAll(Set.of("name", "namespace"));
+        values.putIfAbsent("decision.decisionTable.hitPolicy", "UNIQUE");
+        String name = wording.translate("DecisionTable." + decision, values.getOrDefault("decision.name", decision));
+        Part root = part("", "table", wording.quote(name), values);
+        List<Part> parts = new ArrayList<>(List.of(root));
+        for (String kind : List.of("input", "output")) {
+            elements(kind).forEach(it -> parts.add(part(columnId(it), kind, wording.quote(heading(it)), values(it))));
+        }
+        List<Part> rules = rules();
+        parts.addAll(rules);
+        return new Outline(root.kind() + " " + root.name(), parts, rules);
+    }
+
+    /** Puts each row of a result into words. */
+    List<String> describe(List<Map<String, Object>> rows) {
+        return rows.stream().map(this::describeRow).toList();
+    }
+
+    private String describeRow(Map<String, Object> row) {
+        return elements("output").stream()
+                .filter(it -> row.get(it.getAttribute("name")) != null)
+                .map(it -> heading(it) + ": " + result(String.valueOf(row.get(it.getAttribute("name")))))
+                .collect(Collectors.joining(" · "));
+    }
+
+    private String result(String value) {
+        return wording.messageOr("reason." + decision + "." + value, wording.value(value));
+    }
+
+    private List<Part> rules() {
+        List<Element> inputs = elements("input");
+        List<Element> outputs = elements("output");
+        List<Part> rules = new ArrayList<>();
+        for (Element rule : elements("rule")) {
+            Map<String, String> values = values(rule);
+            String number = String.valueOf(rules.size() + 1);
+            String description = values.get("description");
+            Part part = part(
+                    rule.hasAttribute("id") ? rule.getAttribute("id") : number,
+                    "rule",
+                    description == null ? number : number + " " + wording.quote(description),
+                    values);
+            putCells(part, "input", inputs, ModelXml.children(rule, "inputEntry"));
+            putCells(part, "output", outputs, ModelXml.children(rule, "outputEntry"));
+            rules.add(part);
+        }
+        return rules;
+    }
+
+    private void putCells(Part rule, String kind, List<Element> columns, List<Element> cells) {
+        for (int i = 0; i < Math.min(columns.size(), cells.size()); i++) {
+            Map<String, String> values = values(cells.get(i));
+            // A dash and an empty cell both match any value.
+            values.remove("text", "-");
+            String cell = String.join(" ", values.values());
+            rule.put(
+                    "cell." + columnId(columns.get(i)),
+                    wording.text("cell." + kind, heading(columns.get(i))),
+                    cell,
+                    new ExpressionWording(wording).cell(cell));
+        }
+    }
+
+    private Part part(String id, String kind, String name, Map<String, String> values) {
+        Part part = new Part(id, wording.text("kind." + kind), name);
+        values.forEach((key, value) -> part.put(
+                key, wording.label(key), value, key.endsWith("hitPolicy") ? wording.textOr("hit-policy." + value, value) : value));
+        return part;
+    }
+
+    private List<Element> elements(String name) {
+        return ModelXml.children(definitions, "decision").stream()
+                .flatMap(it -> ModelXml.children(it, "decisionTable").stream())
+                .flatMap(it -> ModelXml.children(it, name).stream())
+                .toList();
+    }
+
+    private static String columnId(Element column) {
+        return column.hasAttribute("id") ? column.getAttribute("id") : values(column).toString();
+    }
+
+    private static String heading(Element column) {
+        return Stream.of(column.getAttribute("label"), column.getAttribute("name"))
+                .filter(it -> !it.isBlank())
+                .findFirst()
+                .orElseGet(() -> values(column).getOrDefault("inputExpression.text", ""));
+    }
+
+    private static Map<String, String> values(Element element) {
+        return ModelXml.flatten(element, it -> DRAWING.contains(ModelXml.name(it)) || OWN_PARTS.contains(ModelXml.name(it)));
+    }
+}
