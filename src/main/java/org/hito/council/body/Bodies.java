@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -29,6 +30,14 @@ public class Bodies implements SeatsOfPerson {
 
     public List<Body> all() {
         return ReadOnce.read(new All(), () -> table.all(calendar.today()));
+    }
+
+    /** The id of the community's promoter council, if it has one. */
+    public Optional<UUID> communityCouncil() {
+        return all().stream()
+                .filter(it -> it.kind() == BodyKind.PROMOTER_COUNCIL && it.initiative() == null)
+                .map(Body::id)
+                .findFirst();
     }
 
     public Body get(UUID id) {

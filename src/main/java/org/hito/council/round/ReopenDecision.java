@@ -1,5 +1,6 @@
 package org.hito.council.round;
 
+import java.util.List;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
@@ -32,12 +33,14 @@ public class ReopenDecision implements InputCommand<RoundContext, SentGrounds, R
     private final CouncilTrail trail;
     private final Bodies bodies;
     private final RoundList rounds;
+    private final List<FinalDecisions> finalDecisions;
 
-    ReopenDecision(PutToVote putToVote, CouncilTrail trail, Bodies bodies, RoundList rounds) {
+    ReopenDecision(PutToVote putToVote, CouncilTrail trail, Bodies bodies, RoundList rounds, List<FinalDecisions> finalDecisions) {
         this.putToVote = putToVote;
         this.trail = trail;
         this.bodies = bodies;
         this.rounds = rounds;
+        this.finalDecisions = finalDecisions;
     }
 
     @Override
@@ -52,6 +55,7 @@ public class ReopenDecision implements InputCommand<RoundContext, SentGrounds, R
         Permission permission = context.whileActive()
                 .unless(item.kind() == ItemKind.YEAR, () -> new StateMoved("problem.year-not-reopened-here"))
                 .unless(item.kind() != ItemKind.STRATEGIC, () -> new StateMoved("problem.milestone-not-reopened-here"))
+                .unless(finalDecisions.stream().anyMatch(it -> it.isFinal(item)), () -> new StateMoved("problem.decision-is-final"))
                 .unless(round.end().status() != RoundStatus.CLOSED, () -> new StateMoved("problem.not-decided"));
         return permission.unless(
                 permission.isGranted() && context.reader().successions().later().containsKey(item.id()),

@@ -2,8 +2,6 @@ package org.hito.creation.registration;
 
 import java.util.UUID;
 import org.hito.council.body.Bodies;
-import org.hito.council.body.Body;
-import org.hito.council.body.BodyKind;
 import org.hito.creation.phase.TeamOptions;
 import org.hito.identity.Role;
 import org.jspecify.annotations.Nullable;
@@ -23,11 +21,7 @@ public class AroundInitiative {
 
     /** The promoter council of the community; an initiative may be given one of its own later. */
     public @Nullable UUID council() {
-        return bodies.all().stream()
-                .filter(it -> it.kind() == BodyKind.PROMOTER_COUNCIL && it.initiative() == null)
-                .map(Body::id)
-                .findFirst()
-                .orElse(null);
+        return bodies.communityCouncil().orElse(null);
     }
 
     /** Who was named by username, or the first who has that role. */

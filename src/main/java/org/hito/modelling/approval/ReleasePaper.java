@@ -1,0 +1,71 @@
+package org.hito.modelling.approval;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.hito.council.item.FrozenPapers;
+import org.hito.council.item.Item;
+import org.hito.council.item.Paper;
+import org.hito.council.item.ReadablePapers;
+import org.hito.council.round.FinalDecisions;
+import org.hito.modelling.release.ModelRelease;
+import org.hito.modelling.release.ModelReleases;
+import org.hito.modelling.release.ReleaseFiles;
+import org.hito.platform.Ids;
+import org.hito.platform.NotFound;
+import org.springframework.stereotype.Component;
+
+/** The document of a vote on a release. Its sealed text is the manifest, whose SHA-256 is the release's hash. */
+@Component
+class ReleasePaper implements FrozenPapers, ReadablePapers, FinalDecisions {
+
+    private static final Pattern PATH = Pattern.compile("/model-releases/([0-9a-f-]{36})/changes");
+
+    private final ModelReleases releases;
+
+    ReleasePaper(ModelReleases releases) {
+        this.releases = releases;
+    }
+
+    static Paper of(ModelRelease release, String name) {
+        return new Paper(name, release.path() + "/changes", release.hash());
+    }
+
+    @Override
+    public boolean lieAt(String path) {
+        return PATH.matcher(path).matches();
+    }
+
+    @Override
+    public Set<String> there(Collection<String> paths) {
+        return paths.stream().filter(it -> find(it).isPresent()).collect(Collectors.toSet());
+    }
+
+    @Override
+    public Optional<String> text(String path) {
+        return find(path).map(it -> ReleaseFiles.manifest(releases.ownFiles(it.id())));
+    }
+
+    @Override
+    public Optional<Readable> read(String path) {
+        return find(path).map(it -> new Readable(it.description(), "modelling/change-list :: proof", it, List.of()));
+    }
+
+    @Override
+    public boolean isFinal(Item item) {
+        return item.papers().stream().anyMatch(it -> lieAt(it.href()));
+    }
+
+    private Optional<ModelRelease> find(String path) {
+        Matcher matcher = PATH.matcher(path);
+        try {
+            return matcher.matches() ? Ids.find(matcher.group(1)).map(releases::get) : Optional.empty();
+        } catch (NotFound deleted) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package org.hito.modelling.approval;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import org.hito.council.item.ComposedLines;
+import org.hito.council.item.ComposedTitles;
+import org.hito.council.item.ItemKind;
+import org.hito.council.item.Question;
+import org.hito.modelling.comparison.FileChanges;
+import org.hito.modelling.comparison.ReleaseComparison;
+import org.hito.modelling.release.ModelRelease;
+import org.hito.platform.CurrentActor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Composes the council's item for a release. Its standard lines are shown in each reader's language. */
+@Component
+class ReleaseQuestion implements ComposedTitles {
+
+    private static final String TITLE = "model-vote.item.title";
+    private static final String PAPER = "model-vote.item.paper";
+    private static final String REQUEST = "model-vote.item.request";
+    private static final String PURPOSE = "model-vote.item.purpose";
+    private static final String REASONS = "model-vote.item.reasons";
+    private static final String SCOPE = "model-vote.item.scope";
+    private static final String EFFECT = "model-vote.item.effect";
+
+    private final ReleaseComparison comparison;
+    private final CurrentActor actor;
+    private final MessageSource messages;
+
+    ReleaseQuestion(ReleaseComparison comparison, CurrentActor actor, MessageSource messages) {
+        this.comparison = comparison;
+        this.actor = actor;
+        this.messages = messages;
+    }
+
+    Question about(ModelRelease release, UUID council, @Nullable String reasons) {
+        String number = String.valueOf(release.number());
+        List<String> lines = new ArrayList<>(List.of(text(REQUEST, number)));
+        if (!release.description().isBlank()) {
+            lines.add(text(PURPOSE, release.description()));
+        }
+        if (reasons != null) {
+            lines.add(text(REASONS, reasons));
+        }
+        List<FileChanges> changes = comparison.changes(release);
+        lines.add(text(SCOPE, count(changes, ".bpmn"), count(changes, ".form"), count(changes, ".dmn"), count(changes, ".properties")));
+        lines.add(text(EFFECT));
+        return new Question(
+                council, ItemKind.STRATEGIC, null, null, 1, text(TITLE, number), String.join("\n", lines),
+                List.of(ReleasePaper.of(release, text(PAPER, number))), List.of(), actor.person());
+    }
+
+    @Override
+    public List<String> beginnings(Locale language) {
+        return List.of();
+    }
+
+    @Override
+    public List<String> frames(Locale language) {
+        return ComposedLines.of(messages, language, TITLE, PAPER);
+    }
+
+    @Override
+    public List<String> lines(Locale language) {
+        return ComposedLines.of(messages, language, REQUEST, PURPOSE, REASONS, SCOPE, EFFECT);
+    }
+
+    private static int count(List<FileChanges> changes, String extension) {
+        return changes.stream().filter(it -> it.file().endsWith(extension)).mapToInt(it -> it.changes().size()).sum();
+    }
+
+    /** Always one line, so that typed text cannot pass for a line that Hito wrote. */
+    private String text(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale()).replaceAll("\\s+", " ");
+    }
+}

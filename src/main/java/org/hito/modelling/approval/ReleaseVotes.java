@@ -1,0 +1,104 @@
+package org.hito.modelling.approval;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.council.body.Bodies;
+import org.hito.council.round.Condition;
+import org.hito.council.round.Remark;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundAccess;
+import org.hito.council.round.RoundList;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.modelling.release.ModelRelease;
+import org.hito.modelling.release.ModelReleases;
+import org.hito.platform.Ids;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.NotFound;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Reads the vote on a release, and decides who may read the release's changes. */
+@Component("releaseVotes")
+public class ReleaseVotes {
+
+    /**
+     * The latest round, as far as an administrator may know it. Remarks and conditions are empty until the council has decided.
+     *
+     * @param remarks without their authors, because administrators do not see who voted how
+     * @param round null if the user may not open the round's page
+     * @param deadline null unless a written vote is open
+     */
+    public record VoteSummary(@Nullable UUID round, int number, @Nullable Instant deadline, List<String> remarks, List<Condition> conditions) {}
+
+    private final ModelReleases releases;
+    private final RoundList rounds;
+    private final RoundAccess roundAccess;
+    private final InitiativeAccess access;
+    private final Bodies bodies;
+    private final People people;
+
+    ReleaseVotes(ModelReleases releases, RoundList rounds, RoundAccess roundAccess, InitiativeAccess access, Bodies bodies, People people) {
+        this.releases = releases;
+        this.rounds = rounds;
+        this.roundAccess = roundAccess;
+        this.access = access;
+        this.bodies = bodies;
+        this.people = people;
+    }
+
+    /** Null if the release was never submitted. */
+    public @Nullable VoteSummary of(ModelRelease release) {
+        return lastRound(release).map(this::summary).orElse(null);
+    }
+
+    /**
+     * Administrators and auditors read the changes of every release. Those who see its vote read them unless they are recused.
+     * The promoter council also reads those of a release that was activated without a vote.
+     */
+    public ModelRelease readable(String id) {
+        ModelRelease release = releases.get(Ids.of(id));
+        if (readsAllReleases()) {
+            return release;
+        }
+        Optional<Round> round = lastRound(release);
+        if (!round.map(roundAccess::sees).orElseGet(() -> release.activatedAt() != null && isCouncilMember())) {
+            throw new NotFound("problem.not-found");
+        }
+        if (round.filter(this::isRecused).isPresent()) {
+            throw new NotAllowed("problem.recused");
+        }
+        return release;
+    }
+
+    public boolean readsAllReleases() {
+        PersonView person = people.current();
+        return person.has(Role.ADMINISTRATOR) || person.has(Role.AUDITOR);
+    }
+
+    private boolean isCouncilMember() {
+        return bodies.communityCouncil().filter(access.bodiesOf(people.current().id())::contains).isPresent();
+    }
+
+    private boolean isRecused(Round round) {
+        return round.papersClosedTo(people.current().id());
+    }
+
+    private Optional<Round> lastRound(ModelRelease release) {
+        return Optional.ofNullable(release.item()).flatMap(rounds::last);
+    }
+
+    private VoteSummary summary(Round round) {
+        boolean disclosed = round.end().outcome() != null && !isRecused(round);
+        return new VoteSummary(
+                roundAccess.sees(round) ? round.id() : null,
+                round.number(),
+                round.open() && !round.call().inSession() ? round.deadline() : null,
+                disclosed ? round.remarks("").stream().map(Remark::grounds).sorted().toList() : List.of(),
+                disclosed ? round.conditions() : List.of());
+    }
+}

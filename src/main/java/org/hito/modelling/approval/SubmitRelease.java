@@ -1,0 +1,68 @@
+package org.hito.modelling.approval;
+
+import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
+import org.hito.command.SentGrounds;
+import org.hito.council.body.Bodies;
+import org.hito.council.round.PutToVote;
+import org.hito.council.round.RoundList;
+import org.hito.modelling.release.ModelRelease;
+import org.hito.modelling.release.ModelReleases;
+import org.hito.modelling.release.ReleaseStatus;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+
+/** Freezes a draft and opens a written vote of the community's promoter council on it. */
+@CommandRoute(
+        name = "submit-model-release",
+        summary = "Freeze a draft and open a written vote of the promoter council on it",
+        page = "/model-releases/{id}/submit",
+        optionalBody = true,
+        may = "submit",
+        errors = CommandRoute.Errors.ALL,
+        notice = "model-vote.submitted")
+@Irreversible("confirm.submit-model-release")
+public class SubmitRelease implements InputCommand<ModelRelease, SentGrounds, SubmitRelease.SubmittedRelease> {
+
+    /** @param round the id of the written vote */
+    public record SubmittedRelease(UUID id, ReleaseStatus status, String hash, UUID round) {}
+
+    private final ModelReleases releases;
+    private final ReleaseQuestion question;
+    private final Bodies bodies;
+    private final PutToVote putToVote;
+    private final RoundList rounds;
+
+    SubmitRelease(ModelReleases releases, ReleaseQuestion question, Bodies bodies, PutToVote putToVote, RoundList rounds) {
+        this.releases = releases;
+        this.question = question;
+        this.bodies = bodies;
+        this.putToVote = putToVote;
+        this.rounds = rounds;
+    }
+
+    @Override
+    public Permission permission(ModelRelease release) {
+        return releases.mayEdit(release);
+    }
+
+    @Override
+    public Permission precondition(ModelRelease release) {
+        return releases.withoutProblems(release);
+    }
+
+    @Override
+    public SubmittedRelease execute(ModelRelease release, SentGrounds input, InputCheck check) {
+        String reasons = check.optionalGrounds(input.grounds());
+        check.validate();
+        UUID council = bodies.communityCouncil()
+                .filter(bodies::canDecide)
+                .orElseThrow(() -> new StateMoved("problem.model-vote-no-council"));
+        UUID item = putToVote.execute(question.about(release, council, reasons));
+        ModelRelease submitted = releases.submit(release.id(), item);
+        return new SubmittedRelease(submitted.id(), submitted.status(), submitted.hash(), rounds.last(item).orElseThrow().id());
+    }
+}

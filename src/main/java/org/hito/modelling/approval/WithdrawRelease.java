@@ -1,0 +1,74 @@
+package org.hito.modelling.approval;
+
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
+import org.hito.command.SentGrounds;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.council.round.RoundsOfInitiative;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.modelling.release.ModelRelease;
+import org.hito.modelling.release.ModelReleases;
+import org.hito.modelling.release.ReleaseStatus;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+
+/** Ends the written vote on a release without a decision. Ballots that were cast stay on record. */
+@CommandRoute(
+        name = "withdraw-model-release",
+        summary = "Withdraw a release from the council's written vote",
+        page = "/model-releases/{id}/withdraw",
+        may = "withdraw",
+        errors = CommandRoute.Errors.ALL,
+        notice = "model-vote.withdrawn")
+@Irreversible("confirm.withdraw-model-release")
+public class WithdrawRelease implements InputCommand<ModelRelease, SentGrounds, ModelRelease>, SubjectLoader<ModelRelease> {
+
+    private final ModelReleases releases;
+    private final RoundsOfInitiative rounds;
+    private final VoteResults results;
+    private final People people;
+
+    WithdrawRelease(ModelReleases releases, RoundsOfInitiative rounds, VoteResults results, People people) {
+        this.releases = releases;
+        this.rounds = rounds;
+        this.results = results;
+        this.people = people;
+    }
+
+    /** Takes no lock. The round must be locked before the release, as it is for the deciding ballot. */
+    @Override
+    public ModelRelease find(Target target) {
+        return releases.find(target);
+    }
+
+    @Override
+    public String page(ModelRelease release) {
+        return release.path();
+    }
+
+    @Override
+    public Permission permission(ModelRelease release) {
+        return people.permission(Role.ADMINISTRATOR)
+                .unless(release.status() != ReleaseStatus.SUBMITTED, () -> new StateMoved("problem.model-release-status"));
+    }
+
+    @Override
+    public Permission precondition(ModelRelease release) {
+        UUID item = release.item();
+        return Permission.granted().unless(item == null || !rounds.canBeTakenBack(item), () -> new StateMoved("problem.model-vote-not-open"));
+    }
+
+    @Override
+    public ModelRelease execute(ModelRelease release, SentGrounds input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        rounds.takeBack(Objects.requireNonNull(release.item()), grounds);
+        return results.end(release, ReleaseStatus.WITHDRAWN);
+    }
+}
