@@ -545,6 +545,11 @@
                   <arg value="build.mjs"/>
                   <arg value="--lint"/>
                 </exec>
+                <exec executable="${node.executable}" dir="src/main/frontend/lint" failonerror="true">
+                  <arg value="node_modules/bpmnlint/bin/bpmnlint.js"/>
+                  <arg value="--max-warnings=0"/>
+                  <arg value="../../../../bpmn/*/*.bpmn"/>
+                </exec>
               </target>
             </configuration>
           </execution>
