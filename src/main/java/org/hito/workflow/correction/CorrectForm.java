@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -13,6 +14,8 @@ import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.platform.BadInput;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.logic.ProcessAnswers;
 import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormEntry;
 import org.hito.workflow.task.FormSubmission;
@@ -38,6 +41,7 @@ public class CorrectForm {
     private final HandleTask handle;
     private final FormEntries entries;
     private final TaskForms forms;
+    private final ProcessAnswers answers;
     private final CorrectionGrounds reason;
     private final ApplicationEventPublisher events;
     private final Trail trail;
@@ -50,6 +54,7 @@ public class CorrectForm {
             HandleTask handle,
             FormEntries entries,
             TaskForms forms,
+            ProcessAnswers answers,
             CorrectionGrounds reason,
             ApplicationEventPublisher events,
             Trail trail,
@@ -60,6 +65,7 @@ public class CorrectForm {
         this.handle = handle;
         this.entries = entries;
         this.forms = forms;
+        this.answers = answers;
         this.reason = reason;
         this.events = events;
         this.trail = trail;
@@ -102,6 +108,12 @@ public class CorrectForm {
         ObjectNode changes = AnswerChanges.between(before.data(), after);
         if (changes.isEmpty()) {
             throw new BadInput("problem.nothing-corrected");
+        }
+        List<String> deciding = answers.changed(task.row().processDefinition(), before.form(), before.data(), after);
+        if (!deciding.isEmpty()) {
+            throw new StateMoved(
+                    "problem.correction-decides-path",
+                    handed.schema().field(deciding.get(0)).orElseThrow().label());
         }
         forms.mustBeCorrectable(task.row(), handed, before.data(), after);
         events.publishEvent(new AnswersCorrected(before, handed.schema(), after, grounds));

@@ -22,9 +22,14 @@ import org.camunda.bpm.dmn.engine.impl.DmnDecisionTableInputImpl;
 import org.camunda.bpm.dmn.engine.impl.DmnDecisionTableOutputImpl;
 import org.camunda.bpm.dmn.engine.impl.DmnDecisionTableRuleImpl;
 import org.camunda.bpm.dmn.engine.impl.DmnExpressionImpl;
+import org.camunda.bpm.dmn.engine.impl.type.DefaultTypeDefinition;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.DecisionDefinition;
+import org.hito.audit.Comparison.Row;
+import org.hito.workflow.engine.Decisions.Evaluation;
+import org.hito.workflow.engine.Decisions.Rule;
 import org.jspecify.annotations.Nullable;
+import org.springframework.data.relational.core.mapping.Table;
 import org.springframework.stereotype.Component;
 import org.springframework.util.ConcurrentLruCache;
 
@@ -144,11 +149,22 @@ class CamundaDecisions implements Decisions {
         try (InputStream stream = repository.getDecisionModel(definition)) {
             byte[] model = stream.readAllBytes();
             return new Known(
-                    engine.parseDecision(decision, new ByteArrayInputStream(model)),
+                    acceptingAnyNumber(engine.parseDecision(decision, new ByteArrayInputStream(model))),
                     isTimeless(new String(model, StandardCharsets.UTF_8)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** An answer may have decimals, or be an amount in pesos that is too large for an {@code integer} column. */
+    private static DmnDecision acceptingAnyNumber(DmnDecision decision) {
+        if (decision.getDecisionLogic() instanceof DmnDecisionTableImpl table) {
+            table.getInputs().stream()
+                    .map(DmnDecisionTableInputImpl::getExpression)
+                    .filter(it -> it.getTypeDefinition().getTypeName().matches("integer|long"))
+                    .forEach(it -> it.setTypeDefinition(new DefaultTypeDefinition()));
+        }
+        return decision;
     }
 
     static boolean isTimeless(String model) {

@@ -71,19 +71,24 @@ final class AllowList {
 
     private final String file;
     private final Expressions expressions;
+    private final Expressions conditions;
     private final List<ModelFault> faults;
 
-    private AllowList(String file, Expressions expressions, List<ModelFault> faults) {
+    private AllowList(String file, Expressions expressions, Expressions conditions, List<ModelFault> faults) {
         this.file = file;
         this.expressions = expressions;
+        this.conditions = conditions;
         this.faults = faults;
     }
 
-    static void check(String file, BpmnModelInstance model, Vocabulary vocabulary, List<ModelFault> faults) {
+    /** @param ownVariables answers and table results, which only conditions may read */
+    static void check(String file, BpmnModelInstance model, Vocabulary vocabulary, Set<String> ownVariables, List<ModelFault> faults) {
         Element root = ((Document) model.getDocument().getDomSource().getNode()).getDocumentElement();
         Expressions expressions =
                 new Expressions(vocabulary, declaredVariables(root).collect(Collectors.toSet()));
-        new AllowList(file, expressions, faults).element(root, "", true);
+        Expressions conditions = new Expressions(
+                vocabulary, Stream.concat(declaredVariables(root), ownVariables.stream()).collect(Collectors.toSet()));
+        new AllowList(file, expressions, conditions, faults).element(root, "", true);
     }
 
     private static Stream<String> declaredVariables(Element element) {
@@ -113,7 +118,7 @@ final class AllowList {
         boolean warnInside = warn && allowed != null;
         attributes(element).forEach(it -> attribute(name, it, id, warnInside));
         String text = DomUtils.getTextValue(element).strip();
-        if (CONDITIONS.contains(name) ? !expressions.isCondition(text) : !expressions.permits(text)) {
+        if (CONDITIONS.contains(name) ? !conditions.isCondition(text) : !expressions.permits(text)) {
             rejectExpression(id, text);
         }
         DomUtils.getChildElements(element).forEach(it -> element(it, id, warnInside));

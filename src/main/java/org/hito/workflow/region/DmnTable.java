@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.camunda.bpm.model.dmn.Dmn;
 import org.camunda.bpm.model.dmn.DmnModelInstance;
 import org.camunda.bpm.model.dmn.HitPolicy;
@@ -43,6 +44,16 @@ record DmnTable(Decision decision, HitPolicy hitPolicy, List<Column> inputs, Lis
             return type.equals("integer") || type.equals("long");
         }
 
+        String signature() {
+            return name + " (" + type + ")";
+        }
+
+        /** Whether the text is a constant that fits this output column. */
+        boolean accepts(String text) {
+            return FeelCell.constant(text, kind()).isPresent()
+                    && (!isInteger() || text.matches(type.equals("long") ? "-?\\d+" : "-?\\d{1,9}"));
+        }
+
         List<Object> predefined() {
             return FeelCell.parse(values, kind()).map(FeelCell::constants).orElse(List.of());
         }
@@ -78,6 +89,16 @@ record DmnTable(Decision decision, HitPolicy hitPolicy, List<Column> inputs, Lis
                 .flatMap(it -> FeelCell.constant(it.outputs().get(output), kind).stream())
                 .distinct()
                 .toList();
+    }
+
+    Stream<Column> columns() {
+        return Stream.concat(inputs.stream(), outputs.stream());
+    }
+
+    /** The schema makes these ids optional, but the engine refuses a table without them. */
+    boolean hasIds() {
+        return decision.getParentElement().getAttributeValue("id") != null
+                && Stream.concat(columns().map(Column::id), rules.stream().map(Rule::id)).noneMatch(String::isEmpty);
     }
 
     private boolean isRectangular() {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class FeelCell {
 
     private static final int MAX_LENGTH = 20_000;
-    private static final String TEXT = "\"[^\"\\\\{\\p{Cntrl}]*\"";
+    private static final String TEXT = "\"[^\"\\\\{\\p{Cntrl}]{0,500}\"";
     private static final String NUMBER = "-?\\d{1,18}(?:\\.\\d{1,9})?";
     private static final String DATE = "date and time\\(\"\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\"\\)";
     private static final Pattern TOKEN =

@@ -46,7 +46,7 @@ public final class OwnVariables {
     public record RuleTask(String id, String decision, Map<String, Kind> inputs, Variable result) {}
 
     private static final String REWORKED_FORM = "${stepForm}";
-    private static final Pattern NAME = Pattern.compile("[A-Za-z]\\w*");
+    static final Pattern NAME = Pattern.compile("[A-Za-z]\\w{0,99}");
     private static final Pattern QUOTED = Pattern.compile("'[^']*'|\"[^\"]*\"");
 
     /** Variables that no released condition mentions, names of the engine, and keywords of JUEL and FEEL. */
@@ -112,6 +112,18 @@ public final class OwnVariables {
     /** The answers that the process reads, by form id. */
     public Map<String, List<Variable>> answers() {
         return Map.copyOf(byForm);
+    }
+
+    /** One entry for each way in which the process sets the variable. */
+    public List<Variable> named(String name) {
+        return all().stream().filter(it -> it.name().equals(name)).toList();
+    }
+
+    public List<String> formsAsking(String name) {
+        return byForm.entrySet().stream()
+                .filter(form -> form.getValue().stream().anyMatch(it -> it.name().equals(name)))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     public List<RuleTask> ruleTasks() {

@@ -55,9 +55,9 @@ final class ProcessCheck {
         }
     }
 
-    void check(BpmnModelInstance model) {
+    void check(BpmnModelInstance model, OwnVariables own) {
         process(model);
-        AllowList.check(file, model, words, faults);
+        AllowList.check(file, model, words, own.names(), faults);
         model.getModelElementsByType(UserTask.class).forEach(this::userTask);
         model.getModelElementsByType(ServiceTask.class).forEach(this::serviceTask);
         model.getModelElementsByType(CallActivity.class).forEach(this::call);

@@ -51,6 +51,7 @@ public final class RegionModels {
         ReleasedModels released = ReleasedModels.load();
         Vocabulary words = Vocabulary.of(standard).plus(released.vocabulary());
         FormCheck forms = new FormCheck(released, faults);
+        LogicCheck logic = new LogicCheck(standard, all, words, faults);
         region.forEach((file, content) -> {
             if (file.endsWith(".form")) {
                 forms.check(file, content, standard.get(file));
@@ -59,7 +60,9 @@ public final class RegionModels {
             } else if (file.endsWith(".bpmn")) {
                 BpmnModelInstance model = ProcessCheck.read(file, content, faults);
                 if (model != null) {
-                    new ProcessCheck(file, words, it -> there(all, it), faults).check(model);
+                    OwnVariables own = OwnVariables.of(file, model, all, words.variables());
+                    new ProcessCheck(file, words, it -> there(all, it), faults).check(model, own);
+                    logic.check(file, model, own);
                     MethodCheck.check(file, model, faults);
                     if (!there(standard, file.substring(file.lastIndexOf('/')))) {
                         MethodCheck.checkAdded(file, model, faults);
@@ -70,6 +73,7 @@ public final class RegionModels {
                 faults.add(ModelFault.error(file, "", "folder-unknown"));
             }
         });
+        logic.checkTablesAreUsed();
         if (faults.stream().allMatch(ModelFault::warning)) {
             EnglishOfRegion.check(region, faults);
         }

@@ -63,6 +63,18 @@ public class FormEntries implements GivenAnswers {
                 .list();
     }
 
+    /** Like {@link #about}, without the ballots and opinions of council members. */
+    List<FormEntry> withoutBallots(String businessKey) {
+        return jdbc.sql(
+                        """
+                        SELECT e.* FROM inbox_entry e LEFT JOIN inbox_task t ON t.id = e.task
+                        WHERE e.business_key = ? AND t.seat IS NULL ORDER BY e.at, e.id
+                        """)
+                .param(businessKey)
+                .query(row())
+                .list();
+    }
+
     /** The tasks in which a form was submitted for whatever a process is about, oldest first. */
     public List<String> tasks(String businessKey, String form) {
         return jdbc.sql(

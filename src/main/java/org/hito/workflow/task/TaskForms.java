@@ -150,6 +150,7 @@ public class TaskForms {
     private final FormTextSource texts;
     private final FormSubmission submission;
     private final KnownAnswers knownAnswers;
+    private final ReadOnlyAnswers readOnlyAnswers;
     private final JsonMapper json;
     private final Map<String, FormHandler<?>> handlers;
     private final Map<String, FormSchema> translated = new ConcurrentHashMap<>();
@@ -159,12 +160,14 @@ public class TaskForms {
             FormTextSource texts,
             FormSubmission submission,
             KnownAnswers knownAnswers,
+            ReadOnlyAnswers readOnlyAnswers,
             JsonMapper json,
             List<FormHandler<?>> handlers) {
         this.forms = forms;
         this.texts = texts;
         this.submission = submission;
         this.knownAnswers = knownAnswers;
+        this.readOnlyAnswers = readOnlyAnswers;
         this.json = json;
         this.handlers = handlers.stream().collect(Collectors.toMap(FormHandler::formId, Function.identity()));
     }
@@ -202,6 +205,9 @@ public class TaskForms {
                 ? entered(task, form.schema())
                 : json.createObjectNode();
         handler.ifPresent(it -> initial.remove(it.decidedAnew()));
+        if (handler.isEmpty()) {
+            readOnlyAnswers.fill(initial, form.schema(), row.businessKey());
+        }
         Known known = known(task, form.schema(), title);
         known.data().properties().stream()
                 .filter(it -> !initial.has(it.getKey()))

@@ -1,0 +1,98 @@
+package org.hito.workflow.logic;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.camunda.bpm.engine.delegate.VariableScope;
+import org.camunda.bpm.engine.impl.bpmn.behavior.DmnBusinessRuleTaskActivityBehavior;
+import org.camunda.bpm.engine.impl.bpmn.behavior.TaskActivityBehavior;
+import org.camunda.bpm.engine.impl.bpmn.parser.AbstractBpmnParseListener;
+import org.camunda.bpm.engine.impl.bpmn.parser.BpmnParseListener;
+import org.camunda.bpm.engine.impl.el.ReadOnlyMapELResolver;
+import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.camunda.bpm.engine.impl.pvm.delegate.ActivityExecution;
+import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
+import org.camunda.bpm.engine.impl.pvm.process.ScopeImpl;
+import org.camunda.bpm.engine.impl.util.xml.Element;
+import org.camunda.bpm.engine.spring.SpringExpressionManager;
+import org.camunda.bpm.engine.spring.SpringProcessEngineConfiguration;
+import org.camunda.bpm.impl.juel.jakarta.el.CompositeELResolver;
+import org.camunda.bpm.impl.juel.jakarta.el.ELContext;
+import org.camunda.bpm.impl.juel.jakarta.el.ELResolver;
+import org.camunda.bpm.spring.boot.starter.configuration.Ordering;
+import org.camunda.bpm.spring.boot.starter.configuration.impl.AbstractCamundaConfiguration;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+
+/** Connects {@link OwnLogic} to the engine. It looks that bean up late, because the engine is created first. */
+@Component
+@Order(Ordering.DEFAULT_ORDER + 3)
+class OwnLogicPlugin extends AbstractCamundaConfiguration {
+
+    private final ApplicationContext application;
+
+    OwnLogicPlugin(ApplicationContext application) {
+        this.application = application;
+    }
+
+    @Override
+    public void preInit(SpringProcessEngineConfiguration engine) {
+        // The default manager was created before EngineSettings limited the beans, and would resolve all of them.
+        engine.setExpressionManager(new SpringExpressionManager(application, Objects.requireNonNull(engine.getBeans())) {
+            @Override
+            protected ELResolver createElResolver() {
+                CompositeELResolver resolvers = new CompositeELResolver();
+                resolvers.add(super.createElResolver());
+                resolvers.add(new OwnVariableResolver());
+                return resolvers;
+            }
+        });
+        List<BpmnParseListener> listeners = new ArrayList<>(Objects.requireNonNullElse(engine.getCustomPostBPMNParseListeners(), List.of()));
+        listeners.add(new AbstractBpmnParseListener() {
+            @Override
+            public void parseBusinessRuleTask(Element element, ScopeImpl scope, ActivityImpl activity) {
+                if (activity.getActivityBehavior() instanceof DmnBusinessRuleTaskActivityBehavior) {
+                    activity.setActivityBehavior(new OwnRuleTask());
+                }
+            }
+        });
+        engine.setCustomPostBPMNParseListeners(listeners);
+    }
+
+    private OwnLogic logic() {
+        return application.getBean(OwnLogic.class);
+    }
+
+    /** Comes last, so an answer can never hide one of Hito's variables or beans. */
+    private final class OwnVariableResolver extends ReadOnlyMapELResolver {
+
+        OwnVariableResolver() {
+            super(Map.of());
+        }
+
+        @Override
+        public @Nullable Object getValue(ELContext context, @Nullable Object base, Object property) {
+            if (base == null
+                    && property instanceof String name
+                    && context.getContext(VariableScope.class) instanceof ExecutionEntity execution
+                    && logic().supplies(execution, name)) {
+                Object value = logic().value(execution, name);
+                context.setPropertyResolved(true);
+                return value;
+            }
+            return null;
+        }
+    }
+
+    private final class OwnRuleTask extends TaskActivityBehavior {
+
+        @Override
+        protected void performExecution(ActivityExecution execution) {
+            logic().runRuleTask((ExecutionEntity) execution);
+            leave(execution);
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package org.hito.workflow.task;
+
+import java.util.List;
+import java.util.Optional;
+import org.hito.form.FormField;
+import org.hito.form.FormOption;
+import org.hito.form.FormSchema;
+import org.hito.workflow.engine.DeployedForms;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
+
+/** Fills a form's read-only fields with the answers that earlier forms about the same record got under the same keys. */
+@Component
+class ReadOnlyAnswers {
+
+    private final FormEntries entries;
+    private final DeployedForms forms;
+
+    ReadOnlyAnswers(FormEntries entries, DeployedForms forms) {
+        this.entries = entries;
+        this.forms = forms;
+    }
+
+    void fill(ObjectNode initial, FormSchema schema, String businessKey) {
+        List<FormField> fields = FormField.flatten(schema.fields()).stream()
+                .filter(it -> it.readonly() && !it.type().isContainer() && !it.properties().containsKey(FormField.FROM))
+                .toList();
+        if (fields.isEmpty()) {
+            return;
+        }
+        for (FormEntry entry : entries.withoutBallots(businessKey)) {
+            FormSchema source = forms.in(entry.deployment(), entry.form()).schema();
+            for (FormField field : fields) {
+                source.field(field.key()).filter(it -> !it.readonly()).ifPresent(asked ->
+                        Optional.ofNullable(entry.data().get(field.key()))
+                                .flatMap(it -> convert(it, asked, field))
+                                .ifPresentOrElse(it -> initial.set(field.key(), it), () -> initial.remove(field.key())));
+            }
+        }
+    }
+
+    /** Empty if the read-only field cannot show an answer of that type. */
+    private static Optional<JsonNode> convert(JsonNode answer, FormField asked, FormField shown) {
+        if (shown.type().isText() && (answer.isString() || answer.isNumber())) {
+            return Optional.of(StringNode.valueOf(asked.options().stream()
+                    .filter(it -> it.value().equals(answer.asString()))
+                    .map(FormOption::label)
+                    .findFirst()
+                    .orElse(answer.asString())));
+        }
+        boolean sameChoice = shown.type().isChoice() && asked.type().isChoice() && shown.type().isMultipleChoice() == answer.isArray();
+        return sameChoice || shown.type() == asked.type() ? Optional.of(answer) : Optional.empty();
+    }
+}
