@@ -3,10 +3,13 @@ package org.hito.admin;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.platform.NotAllowed;
+import org.hito.workflow.engine.ModelIncidents;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.StuckJobs;
 import org.jspecify.annotations.Nullable;
@@ -18,12 +21,14 @@ import org.springframework.stereotype.Component;
 public class Incidents {
 
     private final StuckJobs jobs;
+    private final ModelIncidents modelIncidents;
     private final Models models;
     private final People people;
     private final MessageSource texts;
 
-    Incidents(StuckJobs jobs, Models models, People people, MessageSource texts) {
+    Incidents(StuckJobs jobs, ModelIncidents modelIncidents, Models models, People people, MessageSource texts) {
         this.jobs = jobs;
+        this.modelIncidents = modelIncidents;
         this.models = models;
         this.people = people;
         this.texts = texts;
@@ -33,22 +38,38 @@ public class Incidents {
      * @param process the diagram that it stands in, by its name
      * @param step its label there
      * @param reason in words
+     * @param retryable false if the model must be fixed, after which the user repeats the step
+     * @param initiative the initiative that a faulty model blocks
      */
-    public record Incident(String id, String process, String step, @Nullable Instant since, String reason) {}
+    public record Incident(String id, String process, String step, @Nullable Instant since, String reason, boolean retryable, @Nullable UUID initiative, @Nullable String initiativeName) {}
 
     public List<Incident> all(Locale language) {
         PersonView reader = people.current();
         if (!reader.has(Role.ADMINISTRATOR) && !reader.has(Role.AUDITOR)) {
             throw new NotAllowed("problem.administrators-only");
         }
-        return jobs.all().stream()
+        Stream<Incident> stuck = jobs.all().stream()
                 .map(it -> new Incident(
                         it.id(),
                         models.name(it.process(), language),
                         models.label(it.process(), it.element(), language),
                         it.since(),
-                        words(it.reason(), language)))
-                .toList();
+                        words(it.reason(), language), true, null, null));
+        return Stream.concat(stuck, modelIncidents.open().stream().map(it -> describe(it, language))).toList();
+    }
+
+    private Incident describe(ModelIncidents.ModelIncident incident, Locale language) {
+        return new Incident(
+                incident.id().toString(),
+                models.name(incident.process(), language),
+                incident.element().equals(incident.process())
+                        ? texts.getMessage("model-incident.start", null, language)
+                        : models.label(incident.process(), incident.definition(), incident.element(), language),
+                incident.since(),
+                texts.getMessage("model-incident.cause." + incident.cause(), new Object[] {incident.detail()}, language),
+                false,
+                incident.initiative(),
+                incident.initiativeName());
     }
 
     /** Refusals of our own are keys of sentences, whatever else failed speaks for itself. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.hito.identity.People;
 import org.hito.identity.Role;
+import org.hito.workflow.engine.ModelIncidents;
 import org.hito.workflow.engine.StuckJobs;
 import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
@@ -14,16 +15,18 @@ import org.springframework.stereotype.Component;
 class IncidentsAwaited implements AwaitedActs {
 
     private final StuckJobs jobs;
+    private final ModelIncidents modelIncidents;
     private final People people;
 
-    IncidentsAwaited(StuckJobs jobs, People people) {
+    IncidentsAwaited(StuckJobs jobs, ModelIncidents modelIncidents, People people) {
         this.jobs = jobs;
+        this.modelIncidents = modelIncidents;
         this.people = people;
     }
 
     @Override
     public List<AwaitedAct> mine() {
-        int stuck = people.current().has(Role.ADMINISTRATOR) ? jobs.all().size() : 0;
+        int stuck = people.current().has(Role.ADMINISTRATOR) ? jobs.all().size() + modelIncidents.open().size() : 0;
         return stuck == 0
                 ? List.of()
                 : List.of(new AwaitedAct(

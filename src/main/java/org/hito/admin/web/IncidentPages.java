@@ -6,6 +6,7 @@ import org.hito.admin.Incidents;
 import org.hito.admin.RetryIncident;
 import org.hito.command.Commands;
 import org.hito.platform.database.DiskRoom;
+import org.hito.workflow.engine.ExternalTasks;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -20,10 +21,12 @@ class IncidentPages {
 
     private final Incidents incidents;
     private final DiskRoom room;
+    private final ExternalTasks externalTasks;
     private final Commands commands;
 
-    IncidentPages(Incidents incidents, DiskRoom room, Commands commands) {
+    IncidentPages(Incidents incidents, DiskRoom room, ExternalTasks externalTasks, Commands commands) {
         this.room = room;
+        this.externalTasks = externalTasks;
         this.incidents = incidents;
         this.commands = commands;
     }
@@ -32,6 +35,8 @@ class IncidentPages {
     String show(Locale language, Model model) {
         List<Incidents.Incident> all = incidents.all(language);
         model.addAttribute("incidents", all);
+        model.addAttribute("modelFailed", all.stream().anyMatch(it -> !it.retryable()));
+        model.addAttribute("externalTasks", externalTasks.all(language));
         model.addAttribute("room", room);
         model.addAttribute("mayRetry", all.stream().anyMatch(it -> commands.permits(RetryIncident.class, it.id())));
         return "upkeep/incidents";

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +20,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
+import org.hito.workflow.engine.ExternalTasks;
 import org.hito.workflow.task.InboxTasks;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.TaskNames;
@@ -65,6 +67,7 @@ public class NextSteps {
     private final TaskNames names;
     private final TaskThings things;
     private final Charges charges;
+    private final ExternalTasks externalTasks;
     private final CommunityCalendar calendar;
     private final MessageSource messages;
 
@@ -76,7 +79,7 @@ public class NextSteps {
             People people,
             TaskNames names,
             TaskThings things,
-            Charges charges,
+            Charges charges, ExternalTasks externalTasks,
             CommunityCalendar calendar,
             MessageSource messages) {
         this.rounds = rounds;
@@ -87,6 +90,7 @@ public class NextSteps {
         this.names = names;
         this.things = things;
         this.charges = charges;
+        this.externalTasks = externalTasks;
         this.calendar = calendar;
         this.messages = messages;
     }
@@ -103,7 +107,7 @@ public class NextSteps {
     private List<NextStep> left(UUID initiative) {
         UUID reader = people.current().id();
         return charges.in(initiative).stream()
-                .map(it -> new NextStep(
+                .map(it -> externalStep(it.left()).orElseGet(() -> new NextStep(
                         messages.getMessage(
                                 "portfolio.left.step." + it.left().kind(), null, LocaleContextHolder.getLocale()),
                         it.left().title(),
@@ -115,8 +119,20 @@ public class NextSteps {
                         it.left().since(),
                         it.until() == null ? null : calendar.endOf(it.until()),
                         LeftOpen.path(it.left()),
-                        it.people().contains(reader)))
+                        it.people().contains(reader))))
                 .toList();
+    }
+
+    /** An initiative or project without a task is not stalled if it waits for an external worker. */
+    private Optional<NextStep> externalStep(OpenWithoutTask.Left left) {
+        if (left.kind() != OpenWithoutTask.Kind.INITIATIVE && left.kind() != OpenWithoutTask.Kind.PROJECT) {
+            return Optional.empty();
+        }
+        Locale locale = LocaleContextHolder.getLocale();
+        List<String> worker = List.of(messages.getMessage("external-task.worker", null, locale));
+        return externalTasks.of(left.id(), locale).stream()
+                .findFirst()
+                .map(it -> new NextStep(it.step(), left.title(), worker, false, 1, it.since(), null, null, false));
     }
 
     /** The same of one project of the initiative. */

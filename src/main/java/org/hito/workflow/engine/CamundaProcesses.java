@@ -8,39 +8,50 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.TaskService;
 import org.camunda.bpm.engine.exception.NullValueException;
+import org.camunda.bpm.engine.impl.context.Context;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.StateMoved;
+import org.hito.workflow.engine.ModelIncidents.Origin;
+import org.hito.workflow.engine.Processes.ProcessNode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
+import org.springframework.web.context.request.RequestContextHolder;
 
 @Component
 class CamundaProcesses implements Processes {
 
+    private static final Logger LOG = LoggerFactory.getLogger(CamundaProcesses.class);
+
     private final RuntimeService runtime;
     private final TaskService tasks;
     private final ProcessTree tree;
+    private final ModelIncidents incidents;
     private final CurrentActor actor;
     private final JdbcClient jdbc;
 
-    CamundaProcesses(RuntimeService runtime, TaskService tasks, ProcessTree tree, CurrentActor actor, JdbcClient jdbc) {
+    CamundaProcesses(RuntimeService runtime, TaskService tasks, ProcessTree tree, ModelIncidents incidents, CurrentActor actor, JdbcClient jdbc) {
         this.runtime = runtime;
         this.tasks = tasks;
         this.tree = tree;
+        this.incidents = incidents;
         this.actor = actor;
         this.jdbc = jdbc;
     }
 
     @Override
     public void start(String process, String businessKey, Map<String, Object> facts) {
-        actor.asProcess(() -> runtime.startProcessInstanceByKey(process, businessKey, new HashMap<>(facts)));
+        advance(Origin.start(process), () -> runtime.startProcessInstanceByKey(process, businessKey, new HashMap<>(facts)));
     }
 
     @Override
     public void startAt(String element, String process, String businessKey, Map<String, Object> facts) {
-        actor.asProcess(() -> runtime.createProcessInstanceByKey(process)
+        advance(Origin.start(process), () -> runtime.createProcessInstanceByKey(process)
                 .businessKey(businessKey)
                 .setVariables(new HashMap<>(facts))
                 .startBeforeActivity(element)
@@ -55,7 +66,7 @@ class CamundaProcesses implements Processes {
         }
         // Whoever correlates to exactly one is answered by an exception where nothing waits, and that undoes the
         // transaction.
-        return actor.asProcess(() -> !runtime.createMessageCorrelation(message)
+        return advance(Origin.message(instance.get(), message), () -> !runtime.createMessageCorrelation(message)
                 .processInstanceId(instance.get())
                 .setVariables(new HashMap<>(facts))
                 .correlateAllWithResult()
@@ -80,13 +91,30 @@ class CamundaProcesses implements Processes {
 
     @Override
     public void completeTask(String task, Map<String, Object> facts) {
-        try {
-            actor.asProcess(() -> {
+        advance(Origin.task(task), () -> {
+            try {
                 tasks.complete(task, new HashMap<>(facts));
                 return true;
-            });
-        } catch (NullValueException gone) {
-            throw StateMoved.slip("problem.task-done");
+            } catch (NullValueException missing) {
+                boolean taskIsGone = String.valueOf(missing.getMessage()).contains(task);
+                throw taskIsGone ? StateMoved.slip("problem.task-done") : missing;
+            }
+        });
+    }
+
+    /** Runs a model, and turns its failure into an incident. */
+    private <T> T advance(Origin origin, Supplier<T> call) {
+        try {
+            return actor.asProcess(call);
+        } catch (RuntimeException thrown) {
+            // A nested call is reported by the outer one, and a job has its own retries and incidents.
+            if (Context.getCommandContext() != null || RequestContextHolder.getRequestAttributes() == null) {
+                throw thrown;
+            }
+            ModelFailure failure = ModelFailure.of(thrown).orElseThrow(() -> thrown);
+            LOG.error("A model failed at {}; see /incidents", origin.parameters(), thrown);
+            incidents.report(origin, failure);
+            throw failure;
         }
     }
 

@@ -81,7 +81,7 @@ class SealedModels implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.withoutTable("model")
-                .events("job.stuck", "model.deployed", "model.sealed")
+                .events("job.stuck", "model.deployed", "model.failed", "model.sealed")
                 .checkedBy(this::others));
     }
 

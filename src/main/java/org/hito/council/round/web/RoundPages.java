@@ -16,6 +16,7 @@ import org.hito.platform.AfterRequest;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Ids;
 import org.hito.platform.StateMoved;
+import org.hito.workflow.engine.ModelFailure;
 import org.hito.workflow.task.TypedForm;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Controller;
@@ -106,6 +107,10 @@ class RoundPages {
         } catch (FormInvalid invalid) {
             response.setStatus(invalid.status().value());
             return again(round, model, typed, invalid.fieldErrors(), locale);
+        } catch (ModelFailure failure) {
+            response.setStatus(failure.status().value());
+            model.addAttribute("notice", failure.messageKey()).addAttribute("noticeTone", "bad");
+            return again(access.visible(round.id()), model, typed, List.of(), locale);
         } catch (StateMoved moved) {
             Round now = access.visible(round.id());
             if (now.open()) {

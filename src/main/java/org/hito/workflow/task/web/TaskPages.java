@@ -12,6 +12,7 @@ import org.hito.form.FormBody;
 import org.hito.form.FormData;
 import org.hito.form.FormInvalid;
 import org.hito.platform.ProblemException;
+import org.hito.workflow.engine.ModelFailure;
 import org.hito.workflow.task.CompleteTask;
 import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.MyTasks;
@@ -110,7 +111,7 @@ class TaskPages {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             return edited(model, taskPage.show(id), handed, typed, invalid.fieldErrors(), locale);
         } catch (ProblemException refused) {
-            if (refused.status() != HttpStatus.UNSUPPORTED_MEDIA_TYPE && refused.status() != HttpStatus.BAD_REQUEST) {
+            if (!(refused instanceof ModelFailure) && refused.status() != HttpStatus.UNSUPPORTED_MEDIA_TYPE && refused.status() != HttpStatus.BAD_REQUEST) {
                 throw refused;
             }
             response.setStatus(refused.status().value());

@@ -1,0 +1,92 @@
+package org.hito.workflow.engine;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.camunda.bpm.engine.OptimisticLockingException;
+import org.camunda.bpm.engine.SuspendedEntityInteractionException;
+import org.hito.platform.ProblemException;
+import org.hito.platform.StateMoved;
+import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.util.StringUtils;
+
+/** A process could not continue because of its model. The user's action was rolled back. */
+public final class ModelFailure extends StateMoved {
+
+    private static final int MAX_DETAIL = 300;
+    private static final String FOREIGN_KEY_VIOLATION = "23503";
+
+    private static final List<Class<?>> OTHER_PROBLEMS = List.of(
+            ProblemException.class,
+            OptimisticLockingException.class,
+            SuspendedEntityInteractionException.class,
+            ConcurrencyFailureException.class,
+            IOException.class);
+
+    /** Each pattern captures the part of the engine's message that comes from the model. The rest may quote an answer. */
+    public enum Cause {
+        NO_FLOW("No (?:outgoing|conditional) sequence flow[^']*'([^']*)'"),
+        UNKNOWN_VARIABLE("Cannot resolve identifier '(\\w+)'"),
+        CONDITION("Error while evaluating expression: ([$#]\\{[^}]*})"),
+        TABLE("((?:DMN|FEEL/SCALA)-\\d+)"),
+        OTHER("(.+)");
+
+        private final String pattern;
+
+        Cause(String pattern) {
+            this.pattern = pattern;
+        }
+    }
+
+    private final Cause kind;
+    private final String modelPart;
+
+    private ModelFailure(Cause kind, String modelPart) {
+        super("problem.model-failed");
+        this.kind = kind;
+        this.modelPart = StringUtils.truncate(modelPart, MAX_DETAIL);
+    }
+
+    /** Empty for a business rule's rejection, a concurrent change, or a failure of the database or the disk. */
+    static Optional<ModelFailure> of(RuntimeException failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (isOtherProblem(cause)) {
+                return Optional.empty();
+            }
+        }
+        String message = Objects.toString(failure.getMessage(), failure.getClass().getSimpleName());
+        return Stream.of(Cause.values())
+                .flatMap(kind -> Pattern.compile(kind.pattern).matcher(message).results().map(it -> new ModelFailure(kind, it.group(1))))
+                .findFirst();
+    }
+
+    /** A deployed model with candidate users violates one of the engine's foreign keys. */
+    private static boolean isOtherProblem(Throwable cause) {
+        return cause instanceof SQLException sql
+                ? !FOREIGN_KEY_VIOLATION.equals(sql.getSQLState())
+                : OTHER_PROBLEMS.stream().anyMatch(it -> it.isInstance(cause));
+    }
+
+    Cause kind() {
+        return kind;
+    }
+
+    String modelPart() {
+        return modelPart;
+    }
+
+    @Override
+    public String type() {
+        return "model-failed";
+    }
+
+    /** The incident is logged instead, without the user: a failed ballot must not reveal who cast the deciding vote. */
+    @Override
+    public boolean refuses() {
+        return false;
+    }
+}

@@ -1,0 +1,145 @@
+package org.hito.workflow.engine;
+
+import java.sql.Timestamp;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.platform.Actor;
+import org.hito.platform.AfterRequest;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * Steps that users could not complete because of a model. An incident is open while its step still waits under the same models, so it clears
+ * without any bookkeeping when the step is completed, cancelled or migrated.
+ */
+@Component
+public class ModelIncidents {
+
+    private static final int LIMIT = 200;
+
+    private static final String MODELS_OF_TREE =
+            """
+            (SELECT string_agg(DISTINCT t.proc_def_id_, ' ' ORDER BY t.proc_def_id_)
+             FROM act_ru_execution e JOIN act_ru_execution t ON t.root_proc_inst_id_ = e.root_proc_inst_id_ WHERE e.id_ = i.source)
+            """;
+
+    private static final String OPEN =
+            """
+            CASE WHEN i.wait_state IS NULL
+              THEN NOT EXISTS (SELECT 1 FROM act_re_procdef o JOIN act_re_procdef n ON n.key_ = o.key_ AND n.version_ > o.version_
+                               WHERE o.id_ = i.definition)
+                   AND NOT EXISTS (SELECT 1 FROM act_hi_procinst WHERE proc_def_id_ = i.definition AND start_time_ > i.since)
+              ELSE (EXISTS (SELECT 1 FROM act_ru_task WHERE id_ = i.wait_state)
+                    OR EXISTS (SELECT 1 FROM act_ru_event_subscr WHERE id_ = i.wait_state)) AND i.models = %s
+            END
+            """
+                    .formatted(MODELS_OF_TREE);
+
+    /** Where a call into the engine began. Its query selects source, element, definition and wait state. */
+    record Origin(String query, Map<String, String> parameters) {
+
+        static Origin task(String id) {
+            return new Origin("SELECT proc_inst_id_, task_def_key_, proc_def_id_, id_ FROM act_ru_task WHERE id_ = :task", Map.of("task", id));
+        }
+
+        static Origin message(String instance, String name) {
+            return new Origin(
+                    """
+                    SELECT e.id_, s.activity_id_, e.proc_def_id_, s.id_
+                    FROM act_ru_event_subscr s JOIN act_ru_execution e ON e.id_ = s.proc_inst_id_
+                    WHERE e.id_ = :instance AND s.event_name_ = :name LIMIT 1
+                    """,
+                    Map.of("instance", instance, "name", name));
+        }
+
+        static Origin start(String process) {
+            return new Origin(
+                    "SELECT id_, key_, id_, CAST(NULL AS text) FROM act_re_procdef WHERE key_ = :process ORDER BY version_ DESC LIMIT 1",
+                    Map.of("process", process));
+        }
+    }
+
+    /** @param element equals {@code process} if the process could not start */
+    public record ModelIncident(
+            UUID id,
+            String process,
+            String definition,
+            String element,
+            @Nullable UUID initiative,
+            @Nullable String initiativeName,
+            ModelFailure.Cause cause,
+            String detail,
+            Instant since) {}
+
+    private final JdbcClient jdbc;
+    private final Trail trail;
+    private final TransactionTemplate transaction;
+    private final CurrentActor actor;
+    private final Clock clock;
+
+    ModelIncidents(JdbcClient jdbc, Trail trail, TransactionTemplate transaction, CurrentActor actor, Clock clock) {
+        this.jdbc = jdbc;
+        this.trail = trail;
+        this.transaction = transaction;
+        this.actor = actor;
+        this.clock = clock;
+    }
+
+    /** The oldest {@link #LIMIT} open incidents. */
+    public List<ModelIncident> open() {
+        return jdbc.sql(
+                        """
+                        SELECT i.id, d.key_ AS process, i.definition, i.element, i.initiative, v.name AS initiative_name, i.cause, i.detail, i.since
+                        FROM engine_incident i JOIN act_re_procdef d ON d.id_ = i.definition LEFT JOIN initiative_view v ON v.id = i.initiative
+                        WHERE %s ORDER BY i.since, i.id LIMIT ?
+                        """
+                                .formatted(OPEN))
+                .param(LIMIT)
+                .query(Rows.of(ModelIncident.class))
+                .list();
+    }
+
+    /** Stores the incident after the request's transaction has been rolled back. Further attempts at the same step add none. */
+    void report(Origin origin, ModelFailure failure) {
+        AfterRequest.then(() -> actor.as(Actor.PROCESS, () -> transaction.execute(status -> {
+            jdbc.sql("DELETE FROM engine_incident i WHERE (%s) IS NOT TRUE".formatted(OPEN)).update();
+            insert(origin, failure).ifPresent(trail::record);
+            return true;
+        })));
+    }
+
+    private Optional<TrailEntry> insert(Origin origin, ModelFailure failure) {
+        return jdbc.sql(
+                        """
+                        INSERT INTO engine_incident (id, source, element, definition, wait_state, models, initiative, cause, detail, since)
+                        SELECT gen_random_uuid(), i.*, %s,
+                               (SELECT t.initiative FROM act_ru_execution e JOIN inbox_task t ON t.business_key = e.business_key_
+                                WHERE e.id_ = i.source LIMIT 1),
+                               :cause, :detail, :since
+                        FROM (%s) i (source, element, definition, wait_state)
+                        ON CONFLICT DO NOTHING
+                        RETURNING element, initiative, (SELECT key_ || ':' || version_ FROM act_re_procdef WHERE id_ = definition) AS model
+                        """
+                                .formatted(MODELS_OF_TREE, origin.query()))
+                .params(origin.parameters())
+                .param("cause", failure.kind().name())
+                .param("detail", failure.modelPart())
+                .param("since", Timestamp.from(clock.instant()))
+                .query((row, n) -> TrailEntry.of(AuditStream.SYSTEM, "model.failed")
+                        .with("element", row.getString("element"))
+                        .with("initiative", row.getString("initiative"))
+                        .reference(row.getString("model")))
+                .optional();
+    }
+}
