@@ -27,6 +27,7 @@ final class FeelCell {
     private final List<Object> constants = new ArrayList<>();
     private final List<Predicate<@Nullable Object>> alternatives = new ArrayList<>();
     private final boolean negated;
+    private boolean comparesOrder;
 
     private FeelCell(String text, Kind kind) {
         this.kind = kind;
@@ -78,6 +79,10 @@ final class FeelCell {
     }
 
     boolean matches(@Nullable Object value) {
+        // In FEEL, an empty value is neither less than a number nor "not less".
+        if (value == null && negated && comparesOrder) {
+            return false;
+        }
         return negated != alternatives.stream().anyMatch(it -> it.test(value));
     }
 
@@ -103,6 +108,7 @@ final class FeelCell {
         require(operator.equals("=") || kind == Kind.NUMBER || kind == Kind.DATE);
         Object constant = constant(text, kind).orElseThrow(IllegalArgumentException::new);
         constants.add(constant);
+        comparesOrder |= !operator.equals("=");
         return value -> {
             if (value == null) {
                 return false;

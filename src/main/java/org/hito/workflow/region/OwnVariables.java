@@ -130,6 +130,11 @@ public final class OwnVariables {
         return List.copyOf(ruleTasks.values());
     }
 
+    /** The answers of a form that a condition or table could read. */
+    public static List<Variable> readableAnswers(FormSchema form) {
+        return answersIn(form.fields(), false).filter(it -> isUnreserved(it.name())).toList();
+    }
+
     /** Conditions compare a BigDecimal including its scale, so numbers reach them as Long or Double. */
     public static Object number(BigDecimal number) {
         if (BigDecimal.valueOf(number.longValue()).compareTo(number) == 0) {
@@ -144,10 +149,13 @@ public final class OwnVariables {
 
     /** Whether a chamber may use the name for a variable. */
     boolean isFree(String name) {
+        return isUnreserved(name) && !hitoVariables.contains(name);
+    }
+
+    private static boolean isUnreserved(String name) {
         return NAME.matcher(name).matches()
                 && !BUILT_IN.matcher(name).matches()
-                && !RELEASED.contains(name)
-                && !hitoVariables.contains(name);
+                && !RELEASED.contains(name);
     }
 
     static Set<String> namesInConditions(BpmnModelInstance model) {
