@@ -31,6 +31,7 @@ class ComparedColumnsTest {
             business_market_step | organisation person
             contribution_movement | contribution kind told_by
             inbox_comment | subject_kind subject subject_title text author
+            inbox_group | key name members deleted
             inbox_todo | title details assignee due done created_by
             council_agreed_task | minutes body point ordinal text person name asked due agreed_at status told settled_by settled_at
             council_ballot | withdrawn_at chosen
@@ -111,7 +112,7 @@ class ComparedColumnsTest {
             encounter_deal | question person at | who told it, which its entry tells
             encounter_guest | answered_at who wish came marked_at unannounced | who comes for a firm, and who was seen at the door
             enrolment | decision_table proposed | by which rules it was judged
-            inbox_entry | task process element form deployment form_version business_key grounds | which step was answered
+            inbox_entry | task process element form deployment form_version business_key grounds part_of | which step was answered
             inbox_task | * | who has a step, and for when it is planned
             initiative | demo version search_text | what is searched
             initiative_direction | * | who directed before

@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.hito.initiative.Team;
+import org.hito.workflow.task.AudienceMembers;
 import org.hito.workflow.task.GroupsOfPerson;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
@@ -21,11 +22,11 @@ import org.springframework.stereotype.Component;
  * {@code group@<working group>}, {@code owner@<person>}.
  */
 @Component
-public class HoldersOfRoles {
+public class HoldersOfRoles implements AudienceMembers {
 
     private record Key(String role, UUID holder) {
 
-        private static final Set<String> OF_PEOPLE = Set.of("person", "owner");
+        private static final Set<String> OF_PEOPLE = Set.of("person", "owner", "named");
 
         static Key parse(String key) {
             int at = key.indexOf('@');
@@ -43,7 +44,7 @@ public class HoldersOfRoles {
         this.groups = groups;
     }
 
-    /** All of them together. */
+    @Override
     public Set<UUID> of(Collection<String> keys) {
         return byKey(keys).values().stream().flatMap(Set::stream).collect(toSet());
     }
@@ -63,7 +64,7 @@ public class HoldersOfRoles {
 
     private Stream<UUID> holders(Key key, List<Team.Member> members, List<Seat> seats) {
         return switch (key.role()) {
-            case "person", "owner" -> Stream.of(key.holder());
+            case "person", "owner", "named" -> Stream.of(key.holder());
             case "group" -> groups.stream().flatMap(it -> it.membersOf(key.holder()).stream());
             case "seat" ->
                 seats.stream()

@@ -1,7 +1,5 @@
 package org.hito.creation.dossier;
 
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -16,7 +14,6 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.workflow.task.FormEntry;
 import org.springframework.stereotype.Component;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -116,21 +113,7 @@ public class DossierContent {
                 .put("earlierVersions", step.earlier().size());
         node.set("data", entry.data());
         ObjectNode evidence = node.putObject("evidence");
-        new TreeMap<>(documents.hashes(initiative, texts(entry.data()))).forEach(evidence::put);
+        new TreeMap<>(documents.hashes(initiative, entry.strings())).forEach(evidence::put);
         return node;
-    }
-
-    /** Every text in the data; those that are ids of documents are told from the others by the documents themselves. */
-    static Collection<String> texts(JsonNode data) {
-        List<String> texts = new ArrayList<>();
-        collect(data, texts);
-        return texts;
-    }
-
-    private static void collect(JsonNode node, List<String> texts) {
-        if (node.isString()) {
-            texts.add(node.stringValue());
-        }
-        node.forEach(child -> collect(child, texts));
     }
 }

@@ -40,7 +40,7 @@ class DossierRecords implements RecordDeclaration {
     private static final String PLACES =
             """
             SELECT 2, '/initiatives/' || :id || '/dossier'
-              || coalesce('?phase=' || upper(substring(process from '^phase-(mobilisation|strategy|structuring|implementation)$')), ''), data
+              || coalesce('?phase=' || upper(substring(coalesce(part_of, process) from '^phase-(mobilisation|strategy|structuring|implementation)$')), ''), data
             FROM inbox_entry WHERE initiative = :id AND business_key = CAST(:id AS text)
             """;
 
@@ -89,7 +89,7 @@ class DossierRecords implements RecordDeclaration {
         if (it.phase == Phase.IMPLEMENTATION) {
             processes.add(PhaseModels.LIFECYCLE);
         }
-        return jdbc.sql("SELECT EXISTS (SELECT 1 FROM inbox_task WHERE id = ? AND process = ANY (?))")
+        return jdbc.sql("SELECT EXISTS (SELECT 1 FROM inbox_task WHERE id = ? AND coalesce(part_of, process) = ANY (?))")
                 .params(differs.ids().getOrDefault("task", ""), processes.toArray(String[]::new))
                 .query(Boolean.class)
                 .single();

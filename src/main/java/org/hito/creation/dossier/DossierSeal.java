@@ -6,6 +6,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.document.SealedFiles;
 import org.hito.platform.Sha256;
+import org.hito.workflow.task.FormEntry;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -45,6 +46,6 @@ public class DossierSeal {
 
     /** Files of a dossier whose content is no longer what was uploaded. */
     Set<String> changed(UUID initiative, JsonNode dossier) {
-        return files.changed(initiative, DossierContent.texts(dossier));
+        return files.changed(initiative, FormEntry.strings(dossier));
     }
 }

@@ -60,10 +60,10 @@ public class Dossiers {
         return entries.newest(initiative, form).flatMap(it -> phaseOf(it).map(phase -> new Found(phase, it)));
     }
 
-    /** The launch lies between two phases and is read with the one that it opens. */
+    /** Earlier releases stored no phase for the launch. It belongs to the phase that it opens. */
     private static Optional<Phase> phaseOf(FormEntry entry) {
-        return entry.process().equals(PhaseModels.LIFECYCLE)
+        return entry.partOf().equals(PhaseModels.LIFECYCLE)
                 ? Optional.of(Phase.IMPLEMENTATION)
-                : PhaseModels.phase(entry.process());
+                : PhaseModels.phase(entry.partOf());
     }
 }

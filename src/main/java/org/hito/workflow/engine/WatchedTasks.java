@@ -3,10 +3,10 @@ package org.hito.workflow.engine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import org.camunda.bpm.engine.delegate.Expression;
 import org.camunda.bpm.engine.delegate.TaskListener;
 import org.camunda.bpm.engine.impl.bpmn.behavior.UserTaskActivityBehavior;
 import org.camunda.bpm.engine.impl.bpmn.parser.AbstractBpmnParseListener;
+import org.camunda.bpm.engine.impl.bpmn.parser.BpmnParse;
 import org.camunda.bpm.engine.impl.bpmn.parser.BpmnParseListener;
 import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
 import org.camunda.bpm.engine.impl.pvm.process.ScopeImpl;
@@ -15,6 +15,7 @@ import org.camunda.bpm.engine.impl.util.xml.Element;
 import org.camunda.bpm.engine.spring.SpringProcessEngineConfiguration;
 import org.camunda.bpm.spring.boot.starter.configuration.Ordering;
 import org.camunda.bpm.spring.boot.starter.configuration.impl.AbstractCamundaConfiguration;
+import org.hito.workflow.region.TaskAssignment;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
@@ -43,23 +44,23 @@ class WatchedTasks extends AbstractCamundaConfiguration {
 
     private class Attach extends AbstractBpmnParseListener {
 
-        /**
-         * Whom a task is for is kept by the watchers, who know the person behind a role; the engine would write and read the names
-         * of roles with every task for nobody.
-         */
+        /** Hito resolves holders and due dates itself, so the engine must neither evaluate nor store them. */
         @Override
         public void parseUserTask(Element element, ScopeImpl scope, ActivityImpl activity) {
             UserTaskActivityBehavior behavior = activity.getActivityBehavior() instanceof UserTaskActivityBehavior plain
                     ? plain
                     : (UserTaskActivityBehavior) innerBehavior(activity);
             TaskDefinition definition = behavior.getTaskDefinition();
-            List<String> roles = definition.getCandidateGroupIdExpressions().stream()
-                    .map(Expression::getExpressionText)
-                    .sorted()
-                    .toList();
+            activity.getProcessDefinition().getProperties().putMapEntry(
+                    TaskAssignments.PROPERTY,
+                    definition.getKey(),
+                    TaskAssignment.of(name -> element.attributeNS(BpmnParse.CAMUNDA_BPMN_EXTENSIONS_NS, name)));
             definition.getCandidateGroupIdExpressions().clear();
+            definition.getCandidateUserIdExpressions().clear();
+            definition.setAssigneeExpression(null);
+            definition.setDueDateExpression(null);
             definition.addTaskListener(
-                    TaskListener.EVENTNAME_CREATE, task -> told.get().forEach(it -> it.created(task, roles)));
+                    TaskListener.EVENTNAME_CREATE, task -> told.get().forEach(it -> it.created(task)));
             definition.addTaskListener(
                     TaskListener.EVENTNAME_DELETE, task -> told.get().forEach(it -> it.deleted(task)));
         }

@@ -33,6 +33,9 @@ class Audience {
     /** Stands before the {@code @} of what is a person's to do and may be handed on. */
     static final String OWNER = "owner";
 
+    /** The prefix for a person whom a model names, directly or through one of the chamber's groups. */
+    static final String NAMED = "named";
+
     /** Stands before the {@code @} of what any member of a working group may do. */
     private static final String GROUP = "group";
 
@@ -110,7 +113,7 @@ class Audience {
                 .toList();
         boolean manyGroups = inGroups.size() > FEW;
         String[] keys = Stream.of(
-                        Stream.of(key(PERSON, person), key(OWNER, person)),
+                        Stream.of(key(PERSON, person), key(OWNER, person), key(NAMED, person)),
                         inTeams,
                         inBodies,
                         manyGroups ? Stream.<String>empty() : inGroups.stream().map(it -> key(GROUP, it)))
@@ -130,7 +133,7 @@ class Audience {
         if (inPerson(keys)) {
             return keys.contains(key(PERSON, person));
         }
-        if (keys.contains(key(OWNER, person))) {
+        if (keys.contains(key(OWNER, person)) || keys.contains(key(NAMED, person))) {
             return true;
         }
         Map<Boolean, List<Key>> wanted = keys.stream().map(Key::parse).collect(partitioningBy(Key::ofTeam));

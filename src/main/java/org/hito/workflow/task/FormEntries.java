@@ -144,8 +144,8 @@ public class FormEntries implements GivenAnswers {
     public void correct(FormEntry before, DeployedForm form, ObjectNode data, String grounds, UUID author, Instant at) {
         jdbc.sql(
                         """
-                        INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at, grounds)
-                        SELECT ?, task, process, element, form, ?, ?, business_key, initiative, ?, ?, ?, ?
+                        INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at, grounds, part_of)
+                        SELECT ?, task, process, element, form, ?, ?, business_key, initiative, ?, ?, ?, ?, part_of
                         FROM inbox_entry WHERE id = ?
                         """)
                 .params(
@@ -165,6 +165,7 @@ public class FormEntries implements GivenAnswers {
                 row.getObject("id", UUID.class),
                 row.getString("task"),
                 row.getString("process"),
+                TaskTable.partOf(row),
                 TaskRow.kebab(row.getString("element")),
                 row.getString("form"),
                 row.getString("deployment"),

@@ -2,9 +2,7 @@ package org.hito.workflow.task;
 
 import java.time.Clock;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +60,7 @@ public class HandleTask {
         if (!table.assign(id, currentActor.person())) {
             throw new StateMoved("problem.task-taken");
         }
-        record(row, "task.claimed");
+        trail.record(TaskRecords.entry(row, "task.claimed"));
     }
 
     @Transactional
@@ -71,7 +69,7 @@ public class HandleTask {
         if (!table.release(id, currentActor.person())) {
             throw StateMoved.slip("problem.task-not-yours");
         }
-        record(row, "task.given-back");
+        trail.record(TaskRecords.entry(row, "task.given-back"));
     }
 
     /** What a program sends: types are checked, completeness is not. */
@@ -117,14 +115,5 @@ public class HandleTask {
         if (row.state() != TaskRow.State.OPEN) {
             throw StateMoved.slip("problem.task-done");
         }
-    }
-
-    private void record(TaskRow row, String event) {
-        AuditStream stream = row.initiative() == null ? AuditStream.SYSTEM : AuditStream.initiative(row.initiative());
-        trail.record(TrailEntry.of(stream, event)
-                .with("task", row.id())
-                .with("process", row.process())
-                .with("element", row.element())
-                .with("definition", row.kebab()));
     }
 }

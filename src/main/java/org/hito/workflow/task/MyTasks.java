@@ -50,6 +50,7 @@ public class MyTasks implements InboxCount {
      * A task as its reader sees it.
      *
      * @param subject what it is about, where the name of the task does not tell: what is voted
+     * @param fallbackReason why the director has a task that the model gives to somebody else
      */
     public record TaskView(
             String id,
@@ -61,7 +62,8 @@ public class MyTasks implements InboxCount {
             @Nullable Named project,
             @Nullable String assignee,
             Instant created,
-            @Nullable Instant due) {
+            @Nullable Instant due,
+            @Nullable String fallbackReason) {
 
         /** The position after this task in {@link MyTasks#page}. */
         public Cursor cursor() {
@@ -214,6 +216,7 @@ public class MyTasks implements InboxCount {
                 thing.project(),
                 assignee,
                 row.created(),
-                row.due());
+                row.due(),
+                taskNames.fallbackReason(row));
     }
 }

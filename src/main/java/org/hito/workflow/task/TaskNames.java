@@ -5,6 +5,10 @@ import java.util.Optional;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
 import org.hito.workflow.engine.Models;
+import org.hito.workflow.engine.TaskAssignments;
+import org.hito.workflow.region.TaskAssignment;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
@@ -15,11 +19,15 @@ public class TaskNames {
     private final Models models;
     private final DeployedForms forms;
     private final FormTextSource texts;
+    private final TaskAssignments assignments;
+    private final MessageSource messages;
 
-    TaskNames(Models models, DeployedForms forms, FormTextSource texts) {
+    TaskNames(Models models, DeployedForms forms, FormTextSource texts, TaskAssignments assignments, MessageSource messages) {
         this.models = models;
         this.forms = forms;
         this.texts = texts;
+        this.assignments = assignments;
+        this.messages = messages;
     }
 
     public String of(TaskRow row) {
@@ -30,9 +38,22 @@ public class TaskNames {
 
     /** The step that a task is about where its own name does not say it. */
     Optional<String> step(TaskRow row) {
-        return row.form().equals(row.kebab())
+        return row.form().equals(row.kebab()) || assignments.hasFixedForm(row.processDefinition(), row.element())
                 ? Optional.empty()
                 : Optional.of(title(row, LocaleContextHolder.getLocale()));
+    }
+
+    /** Why the director has a task that the model gives to somebody else, or null. */
+    @Nullable String fallbackReason(TaskRow row) {
+        if (row.routing() != TaskRow.Routing.FALLBACK) {
+            return null;
+        }
+        TaskAssignment assignment = assignments.of(row.processDefinition(), row.element(), row.form());
+        String kind = TaskAssignment.ROLES.containsAll(assignment.groups()) ? "role" : "group";
+        return messages.getMessage(
+                "task-routing.fallback." + (assignment.person().isEmpty() ? kind : "person"),
+                new Object[] {String.join(", ", assignment.candidates())},
+                LocaleContextHolder.getLocale());
     }
 
     private String title(TaskRow row, Locale locale) {

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
+import org.hito.initiative.Team;
 import org.hito.platform.CurrentActor;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.Processes;
@@ -25,6 +26,7 @@ public class TaskPage {
      * @param holder name of who has taken it, or null
      * @param next what people do after it, and what ends where an answer closes it
      * @param elsewhere page of another module on which the task is better done, or null
+     * @param guest whether the reader holds a step that the chamber has assigned, without being in the initiative's team
      */
     public record Shown(
             TaskView task,
@@ -35,7 +37,9 @@ public class TaskPage {
             @Nullable Instant draftSavedAt,
             List<TaskAside.Section> beside,
             @Nullable String elsewhere,
-            Place place) {}
+            Place place,
+            boolean guest,
+            List<TaskContext.EarlierStep> earlier) {}
 
     /** Whether the reader can work on it: free and MINE can. */
     public enum State {
@@ -68,6 +72,8 @@ public class TaskPage {
     private final List<TaskAside> asides;
     private final People people;
     private final CurrentActor currentActor;
+    private final TaskContext context;
+    private final Team team;
 
     TaskPage(
             MyTasks myTasks,
@@ -75,19 +81,23 @@ public class TaskPage {
             Processes processes,
             List<TaskAside> asides,
             People people,
-            CurrentActor currentActor) {
+            CurrentActor currentActor, TaskContext context, Team team) {
         this.myTasks = myTasks;
         this.models = models;
         this.processes = processes;
         this.asides = asides;
         this.people = people;
         this.currentActor = currentActor;
+        this.context = context;
+        this.team = team;
     }
 
     @Transactional(readOnly = true)
     public Shown show(String id) {
         TaskInHand task = myTasks.inHand(id);
         TaskRow row = task.row();
+        boolean guest = row.routing() == TaskRow.Routing.CUSTOM && row.initiative() != null && !team.has(row.initiative(), currentActor.person());
+        List<TaskAside> visible = guest ? List.of() : asides;
         return new Shown(
                 myTasks.view(id),
                 state(row),
@@ -95,15 +105,17 @@ public class TaskPage {
                 models.documentation(row.processDefinition(), row.element(), LocaleContextHolder.getLocale()),
                 next(row),
                 task.draftSavedAt(),
-                asides.stream()
+                visible.stream()
                         .flatMap(it -> it.beside(row.facts()).stream())
                         .filter(it -> !it.lines().isEmpty())
                         .toList(),
-                asides.stream()
+                visible.stream()
                         .flatMap(it -> it.elsewhere(row.facts()).stream())
                         .findFirst()
                         .orElse(null),
-                place(row));
+                place(row),
+                guest,
+                context.of(id));
     }
 
     private List<Models.Next> next(TaskRow row) {

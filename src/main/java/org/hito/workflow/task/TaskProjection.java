@@ -1,43 +1,51 @@
 package org.hito.workflow.task;
 
 import java.time.Clock;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import org.camunda.bpm.engine.TaskService;
 import org.camunda.bpm.engine.delegate.DelegateTask;
 import org.camunda.bpm.engine.impl.bpmn.behavior.MultiInstanceActivityBehavior;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
-import org.hito.audit.AuditStream;
+import org.camunda.bpm.engine.task.Task;
 import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.platform.WorkingDays;
+import org.hito.workflow.engine.TaskAssignments;
 import org.hito.workflow.engine.TaskWatcher;
+import org.hito.workflow.region.TaskAssignment;
+import org.hito.workflow.task.TaskRouter.Route;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
 
-/** Keeps the projection of tasks in the transaction in which the engine makes or drops them. */
+/** Keeps the projection of tasks in the transaction in which the engine creates, migrates or deletes them. */
 @Component
-class TaskProjection implements TaskWatcher {
-
-    private static final String SEAT = "seat";
+public class TaskProjection implements TaskWatcher {
 
     private final TaskTable table;
+    private final TaskRouter router;
+    private final TaskAssignments assignments;
+    private final TaskService engineTasks;
+    private final WorkingDays days;
     private final Trail trail;
     private final ApplicationEventPublisher events;
     private final Clock clock;
-    private final Map<String, TaskScopes> scopes = new HashMap<>();
 
-    TaskProjection(
-            TaskTable table, Trail trail, ApplicationEventPublisher events, Clock clock, List<TaskScopes> scopes) {
+    TaskProjection(TaskTable table, TaskRouter router, TaskAssignments assignments, TaskService engineTasks, WorkingDays days, Trail trail, ApplicationEventPublisher events, Clock clock) {
         this.table = table;
+        this.router = router;
+        this.assignments = assignments;
+        this.engineTasks = engineTasks;
+        this.days = days;
         this.trail = trail;
         this.events = events;
         this.clock = clock;
-        scopes.forEach(it -> it.processes().forEach(process -> this.scopes.put(process, it)));
     }
 
     @Override
@@ -46,90 +54,94 @@ class TaskProjection implements TaskWatcher {
     }
 
     @Override
-    public void created(DelegateTask task, List<String> roles) {
-        created((TaskEntity) task, roles);
-    }
-
-    private void created(TaskEntity task, List<String> roles) {
+    public void created(DelegateTask created) {
+        TaskEntity task = (TaskEntity) created;
+        task.initializeFormKey();
         ExecutionEntity execution = task.getExecution();
         String process = execution.getProcessDefinition().getKey();
         String businessKey = execution.getProcessBusinessKey();
-        TaskScopes owner = scopes.get(process);
-        if (owner == null) {
-            throw new IllegalStateException("No module answers for tasks of process " + process);
+        String element = task.getTaskDefinitionKey();
+        String form = task.getCamundaFormRef().getKey();
+        UUID seat = seat(execution);
+        String partOf = router.module(process).partOf(process, businessKey);
+        TaskScope scope = router.module(process).scope(partOf, businessKey);
+        TaskAssignment assignment = assignments.of(task.getProcessDefinitionId(), element, form);
+        Route route = router.route(process, businessKey, element, seat, assignment, scope);
+        Integer term = term(process, assignment);
+        Instant now = clock.instant();
+        TaskRow row = new TaskRow(task.getId(), process, task.getProcessDefinitionId(), task.getProcessInstanceId(), businessKey,
+                element, form, scope.initiative(), scope.project(), seat, null, now, due(term, now, scope), TaskRow.State.OPEN,
+                false, null, null, route.routing(), term, partOf);
+        table.insert(row, route.audience());
+        trail.record(TaskRecords.entry(row, "task.created").reference(process + ":" + execution.getProcessDefinition().getVersion()));
+        if (route.routing() == TaskRow.Routing.FALLBACK) {
+            trail.record(TaskRecords.entry(row, TaskRecords.FELL_BACK));
         }
-        TaskScope scope = owner.scope(process, businessKey);
-        task.initializeFormKey();
-        TaskRow row = new TaskRow(
-                task.getId(),
-                process,
-                task.getProcessDefinitionId(),
-                task.getProcessInstanceId(),
-                businessKey,
-                task.getTaskDefinitionKey(),
-                task.getCamundaFormRef().getKey(),
-                scope.initiative(),
-                scope.project(),
-                seat(execution),
-                null,
-                clock.instant(),
-                scope.due(),
-                TaskRow.State.OPEN,
-                false,
-                null,
-                null);
-        List<String> instead = owner.instead(process, businessKey, row.element());
-        List<String> audience = instead.isEmpty() ? audience(roles, row, scope, owner) : instead;
-        table.insert(row, audience);
-        trail.record(TrailEntry.of(
-                        scope.initiative() == null ? AuditStream.SYSTEM : AuditStream.initiative(scope.initiative()),
-                        "task.created")
-                .with("task", row.id())
-                .with("process", process)
-                .with("element", row.element())
-                .with("definition", row.kebab())
-                .reference(process + ":" + execution.getProcessDefinition().getVersion()));
-        events.publishEvent(new TaskOpened(
-                row.id(), process, row.processInstance(), row.element(), row.initiative(), row.seat(), audience));
+        announce(row, route.audience());
     }
 
-    /** Only a task that opens for several at once is somebody's; looking anywhere else is a statement for each scope. */
+    /**
+     * Recomputes an open task's definition, element, form, holders and due date from the engine, for example after a migration.
+     * People who still hold it keep their claim and their draft, unless the form is another one. Only new holders are notified.
+     */
+    @Transactional
+    public void refresh(String taskId) {
+        table.lockOpen(taskId).ifPresent(this::refresh);
+    }
+
+    private void refresh(TaskRow before) {
+        Task task = engineTasks.createTaskQuery().taskId(before.id()).initializeFormKeys().singleResult();
+        String process = before.process();
+        String element = task.getTaskDefinitionKey();
+        String form = task.getCamundaFormRef().getKey();
+        TaskScope scope = router.module(process).scope(before.partOf(), before.businessKey());
+        TaskAssignment assignment = assignments.of(task.getProcessDefinitionId(), element, form);
+        Route route = router.route(process, before.businessKey(), element, before.seat(), assignment, scope);
+        Integer term = term(process, assignment);
+        Instant due = Objects.equals(term, before.workingDays()) ? before.due() : due(term, before.created(), scope);
+        TaskRow row = new TaskRow(before.id(), process, task.getProcessDefinitionId(), before.processInstance(), before.businessKey(),
+                element, form, before.initiative(), before.project(), before.seat(), before.assignee(), before.created(), due, before.state(),
+                before.held(), null, null, route.routing(), term, before.partOf());
+        if (!row.equals(before)) {
+            table.update(row);
+        }
+        reassign(row, route.audience());
+    }
+
+    private void reassign(TaskRow row, List<String> audience) {
+        List<String> previous = table.audiences(List.of(row.id())).getOrDefault(row.id(), List.of());
+        if (Set.copyOf(previous).equals(Set.copyOf(audience))) {
+            return;
+        }
+        Set<UUID> holders = router.holders(audience);
+        Set<UUID> notified = router.holders(previous);
+        table.address(row.id(), audience, holders);
+        trail.record(TaskRecords.entry(row, row.routing() == TaskRow.Routing.FALLBACK ? TaskRecords.FELL_BACK : TaskRecords.REASSIGNED));
+        List<String> added = holders.stream().filter(it -> !notified.contains(it)).map(it -> Audience.key(Audience.NAMED, it)).toList();
+        if (!added.isEmpty()) {
+            announce(row, added);
+        }
+    }
+
+    /** In the other processes, a rule or a decision sets the due date. */
+    private static @Nullable Integer term(String process, TaskAssignment assignment) {
+        return TaskAssignment.isExtensible(process) ? assignment.workingDays() : null;
+    }
+
+    private @Nullable Instant due(@Nullable Integer term, Instant created, TaskScope scope) {
+        return term == null ? scope.due() : days.endOfWorkingDay(term, created);
+    }
+
+    private void announce(TaskRow row, List<String> audience) {
+        events.publishEvent(new TaskOpened(row.id(), row.process(), row.processInstance(), row.element(), row.initiative(), row.seat(), audience));
+    }
+
+    /** Only a multi-instance task can belong to a seat. Looking for the variable elsewhere would cost a query for each scope. */
     private static @Nullable UUID seat(ExecutionEntity execution) {
         Object seat = execution.getActivity().getFlowScope() instanceof ActivityImpl around
                         && around.getActivityBehavior() instanceof MultiInstanceActivityBehavior
-                ? execution.getVariable(SEAT)
+                ? execution.getVariable(TaskRouter.SEAT)
                 : null;
-        // steps that are done again open for several at once too
         return seat == null ? null : UUID.fromString(seat.toString());
-    }
-
-    private static List<String> audience(List<String> roles, TaskRow row, TaskScope scope, TaskScopes owner) {
-        List<String> keys = new ArrayList<>();
-        for (String role : roles) {
-            if (role.equals(SEAT) && row.seat() != null && scope.sitting().containsKey(row.seat())) {
-                scope.sitting()
-                        .getOrDefault(row.seat(), List.of())
-                        .forEach(it -> keys.add(Audience.key(Audience.OWNER, it)));
-                continue;
-            }
-            UUID holder = holder(role, row, scope, owner);
-            if (holder == null) {
-                throw new IllegalStateException("Nobody holds '" + role + "' for task " + row.element());
-            }
-            keys.add(Audience.key(role.equals("adviser") ? Audience.PERSON : role, holder));
-        }
-        return keys;
-    }
-
-    private static @Nullable UUID holder(String role, TaskRow row, TaskScope scope, TaskScopes owner) {
-        UUID seat = row.seat();
-        return switch (role) {
-            case SEAT -> seat;
-            case "adviser" ->
-                seat == null
-                        ? null
-                        : owner.inPerson(row.process(), row.businessKey(), seat).orElse(null);
-            default -> scope.holders().get(role);
-        };
     }
 }

@@ -4,6 +4,8 @@ import static org.hito.audit.record.ReadRule.FORM;
 import static org.hito.audit.record.ReadRule.READERS;
 
 import java.util.List;
+import org.hito.audit.AuditStream;
+import org.hito.audit.TrailEntry;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -12,6 +14,10 @@ import org.springframework.stereotype.Component;
 /** Declares tasks. */
 @Component
 class TaskRecords implements RecordDeclaration {
+
+    static final String REASSIGNED = "task.reassigned";
+    static final String FELL_BACK = "task.sent-to-director";
+    static final String REMINDED = "task.reminder-sent";
 
     /** The draft, and what was last submitted in the same form. */
     private static final String FILES =
@@ -26,11 +32,20 @@ class TaskRecords implements RecordDeclaration {
         return List.of(
                 RecordType.of("task", "inbox_task")
                         .readableBy(READERS)
-                        .events("task.claimed", "task.created", "task.given-back")
+                        .events("task.claimed", "task.created", "task.given-back", REASSIGNED, FELL_BACK, REMINDED)
                         .events(FORM, "task.submitted")
                         .address("/tasks/{id}")
                         .files(PageFiles.onPage("/tasks/{task}", FILES)
                                 .ofInitiative("SELECT initiative FROM inbox_task WHERE id = :task")),
                 RecordType.withoutTable("process-history").events("audit.earlier-steps-recorded"));
+    }
+
+    static TrailEntry entry(TaskRow task, String event) {
+        AuditStream stream = task.initiative() == null ? AuditStream.SYSTEM : AuditStream.initiative(task.initiative());
+        return TrailEntry.of(stream, event)
+                .with("task", task.id())
+                .with("process", task.process())
+                .with("element", task.element())
+                .with("definition", task.kebab());
     }
 }

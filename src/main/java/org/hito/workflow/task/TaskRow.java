@@ -5,7 +5,12 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A task as it lies in the projection. */
+/**
+ * A task in the projection.
+ *
+ * @param workingDays the task's own term, or null if it follows the due date of its process
+ * @param partOf see {@link TaskScopes#partOf}
+ */
 public record TaskRow(
         String id,
         String process,
@@ -23,7 +28,10 @@ public record TaskRow(
         State state,
         boolean held,
         @Nullable Instant doneAt,
-        @Nullable UUID doneBy) {
+        @Nullable UUID doneBy,
+        Routing routing,
+        @Nullable Integer workingDays,
+        String partOf) {
 
     private static final Pattern BETWEEN_WORDS = Pattern.compile("(?<=[a-z0-9])(?=[A-Z])");
 
@@ -31,6 +39,16 @@ public record TaskRow(
         OPEN,
         DONE,
         CANCELLED
+    }
+
+    /** How the task's holders were chosen. */
+    public enum Routing {
+        /** By the roles that the process's module supplies. */
+        STANDARD,
+        /** By the chamber's own choice of roles, groups or a person. */
+        CUSTOM,
+        /** The director has the task, because nobody whom the model names is available. */
+        FALLBACK
     }
 
     TaskFacts facts() {

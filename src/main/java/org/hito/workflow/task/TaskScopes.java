@@ -13,6 +13,11 @@ public interface TaskScopes {
 
     TaskScope scope(String process, String businessKey);
 
+    /** The process whose due date and dossier a new task shares. For a step between two phases, it is one of the phases. */
+    default String partOf(String process, String businessKey) {
+        return process;
+    }
+
     /**
      * Whom an open task is for where that is not whom the model names, as {@link Notices#key} writes it; empty where the model
      * holds. It is asked when the task comes up and by {@link InboxTasks#address}.

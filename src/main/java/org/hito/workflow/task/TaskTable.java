@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -35,19 +36,38 @@ class TaskTable {
     /** One statement: the task and whom it is for. */
     /** What opens while its initiative is on hold rests with everything else there. */
     void insert(TaskRow task, Collection<String> audience) {
-        jdbc.sql(
+        statement(task,
                         """
                         WITH task AS (
                           INSERT INTO inbox_task (id, process, process_definition, process_instance, business_key, element, form,
-                              initiative, project, seat, created, due, due_order, state, held)
+                              initiative, project, seat, created, due, due_order, routing, working_days, part_of, state, held)
                           VALUES (:id, :process, :definition, :instance, :key, :element, :form,
-                              :initiative, :project, :seat, :created, :due, :dueOrder, 'OPEN',
+                              :initiative, :project, :seat, :created, :due, :dueOrder,
+                              nullif(:routing, 'STANDARD'), :workingDays, nullif(:partOf, :process), 'OPEN',
                               EXISTS (SELECT 1 FROM initiative_view n WHERE n.id = :initiative AND n.status = 'ON_HOLD'))
                           RETURNING id, CASE WHEN NOT held THEN due_order END AS due, project,
                             CASE WHEN project IS NOT NULL THEN process END AS process)
                         INSERT INTO inbox_audience (task, key, due, process, project)
                         SELECT task.id, wanted, task.due, task.process, task.project FROM task, unnest(:audience::text[]) AS wanted
                         """)
+                .param("audience", audience.toArray(String[]::new))
+                .update();
+    }
+
+    /** Stores what a task's model determines. A draft of another form is deleted. */
+    void update(TaskRow task) {
+        statement(task,
+                        """
+                        WITH undrafted AS (DELETE FROM inbox_draft d USING inbox_task t WHERE d.task = :id AND t.id = :id AND t.form <> :form)
+                        UPDATE inbox_task SET process_definition = :definition, element = :element, form = :form, due = :due,
+                          due_order = :dueOrder, routing = nullif(:routing, 'STANDARD'), working_days = :workingDays
+                        WHERE id = :id
+                        """)
+                .update();
+    }
+
+    private JdbcClient.StatementSpec statement(TaskRow task, String sql) {
+        return jdbc.sql(sql)
                 .param("id", task.id())
                 .param("process", task.process())
                 .param("definition", task.processDefinition())
@@ -61,8 +81,18 @@ class TaskTable {
                 .param("created", Timestamp.from(task.created()))
                 .param("due", task.due() == null ? null : Timestamp.from(task.due()))
                 .param("dueOrder", Timestamp.from(task.due() == null ? NO_DUE : task.due()))
-                .param("audience", audience.toArray(String[]::new))
-                .update();
+                .param("routing", task.routing().name())
+                .param("workingDays", task.workingDays())
+                .param("partOf", task.partOf());
+    }
+
+    /** The open tasks whose holders depend on groups and accounts. */
+    List<TaskRow> routed() {
+        return jdbc.sql("SELECT * FROM inbox_task WHERE state = 'OPEN' AND routing IS NOT NULL ORDER BY id").query(ROW).list();
+    }
+
+    Optional<TaskRow> lockOpen(String id) {
+        return jdbc.sql("SELECT * FROM inbox_task WHERE id = ? AND state = 'OPEN' FOR UPDATE").param(id).query(ROW).optional();
     }
 
     /** The task with whom it is for, its draft and what was entered before, in one statement. */
@@ -74,7 +104,7 @@ class TaskTable {
                         FROM inbox_task t LEFT JOIN inbox_draft d ON d.task = t.id
                         LEFT JOIN LATERAL (
                           SELECT * FROM inbox_entry e WHERE e.initiative = t.initiative AND e.form = t.form AND t.seat IS NULL
-                            AND e.business_key = t.business_key AND e.process = t.process
+                            AND e.business_key = t.business_key AND e.process = t.process AND e.part_of IS NOT DISTINCT FROM t.part_of
                           ORDER BY e.at DESC, e.id LIMIT 1) e ON true
                         WHERE t.id = ?
                         """)
@@ -203,8 +233,8 @@ class TaskTable {
                                   WHERE id = :id AND state = 'OPEN' AND NOT held AND (assignee IS NULL OR assignee = :person)
                                   RETURNING *
                                 ), kept AS (
-                                  INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at)
-                                  SELECT :entry, id, process, element, form, :deployment, :version, business_key, initiative, :data, :person, :at
+                                  INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at, part_of)
+                                  SELECT :entry, id, process, element, form, :deployment, :version, business_key, initiative, :data, :person, :at, part_of
                                   FROM done
                                 ), undrafted AS (
                                   DELETE FROM inbox_draft USING done WHERE inbox_draft.task = done.id
@@ -284,11 +314,16 @@ class TaskTable {
 
     /** Others have it from now on, without what was typed before. */
     void address(String id, Collection<String> keys) {
+        address(id, keys, Set.of());
+    }
+
+    /** @param remaining the people who keep their claim and their draft */
+    void address(String id, Collection<String> keys, Set<UUID> remaining) {
         jdbc.sql(
                         """
                         WITH before AS (DELETE FROM inbox_audience WHERE task = :task AND key <> ALL (:keys)),
-                          untaken AS (UPDATE inbox_task SET assignee = NULL WHERE id = :task),
-                          undrafted AS (DELETE FROM inbox_draft WHERE task = :task)
+                          untaken AS (UPDATE inbox_task SET assignee = NULL WHERE id = :task AND assignee <> ALL (:remaining)),
+                          undrafted AS (DELETE FROM inbox_draft WHERE task = :task AND saved_by <> ALL (:remaining))
                         INSERT INTO inbox_audience (task, key, due, process, project)
                         SELECT id, wanted, CASE WHEN state = 'OPEN' AND NOT held THEN due_order END,
                           CASE WHEN project IS NOT NULL THEN process END, project
@@ -296,6 +331,7 @@ class TaskTable {
                         ON CONFLICT DO NOTHING
                         """)
                 .param("task", id)
+                .param("remaining", remaining.toArray(UUID[]::new))
                 .param("keys", keys.toArray(String[]::new))
                 .update();
     }
@@ -343,7 +379,10 @@ class TaskTable {
 
     void due(String process, String businessKey, Instant due) {
         jdbc.sql(
-                        "UPDATE inbox_task SET due = :due, due_order = :due WHERE state = 'OPEN' AND process = :process AND business_key = :key")
+                        """
+                        UPDATE inbox_task SET due = :due, due_order = :due
+                        WHERE state = 'OPEN' AND business_key = :key AND coalesce(part_of, process) = :process AND working_days IS NULL
+                        """)
                 .param("due", Timestamp.from(due))
                 .param("process", process)
                 .param("key", businessKey)
@@ -367,7 +406,14 @@ class TaskTable {
             TaskRow.State.valueOf(row.getString("state")),
             row.getBoolean("held"),
             instant(row, "done_at"),
-            row.getObject("done_by", UUID.class));
+            row.getObject("done_by", UUID.class),
+            TaskRow.Routing.valueOf(Objects.requireNonNullElse(row.getString("routing"), "STANDARD")),
+            row.getObject("working_days", Integer.class),
+            partOf(row));
+
+    static String partOf(ResultSet row) throws SQLException {
+        return Objects.requireNonNullElse(row.getString("part_of"), row.getString("process"));
+    }
 
     private static @Nullable Instant instant(ResultSet row, String column) throws SQLException {
         Timestamp at = row.getTimestamp(column);

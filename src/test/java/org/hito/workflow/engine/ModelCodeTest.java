@@ -93,6 +93,7 @@ class ModelCodeTest {
             "project/propose-project",
             "operation/add-action",
             "operation/add-todo",
+            "operation/define-task-group",
             "operation/edit-todo",
             "results/record-initiative-measurement",
             "project/record-initiative-expense",
@@ -109,6 +110,8 @@ class ModelCodeTest {
                 .collect(Collectors.toCollection(TreeSet::new));
         called.addAll(released(Pattern.compile("\\$\\{(\\w+Delegate)}")));
 
+        // The standard reminder is offered to chambers; no shipped model needs it.
+        called.add("remindDelegate");
         assertThat(beans(type -> type.getSimpleName().endsWith("Delegate"))).isEqualTo(called);
     }
 

@@ -4,6 +4,7 @@ import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.council.condition.LapseCondition;
+import org.hito.workflow.task.Reminders;
 import org.springframework.stereotype.Component;
 
 /** Tells the owner that the date comes near. */
@@ -11,13 +12,18 @@ import org.springframework.stereotype.Component;
 class RemindOwnerDelegate implements JavaDelegate {
 
     private final LapseCondition conditions;
+    private final Reminders reminders;
 
-    RemindOwnerDelegate(LapseCondition conditions) {
+    RemindOwnerDelegate(LapseCondition conditions, Reminders reminders) {
         this.conditions = conditions;
+        this.reminders = reminders;
     }
 
     @Override
     public void execute(DelegateExecution execution) {
+        if (reminders.sendIfBorrowed(execution)) {
+            return;
+        }
         conditions.remind(UUID.fromString(execution.getProcessBusinessKey()));
     }
 }

@@ -1,13 +1,19 @@
 package org.hito.creation.milestone.process;
 
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
+import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.camunda.bpm.engine.impl.pvm.PvmActivity;
 import org.hito.creation.milestone.CompileDossier;
 import org.hito.creation.phase.process.ModelPhase;
 import org.springframework.stereotype.Component;
 
-/** Submits the milestone; the item is the business key of the approval that follows. */
+/**
+ * Submits the milestone; the item is the business key of the approval that follows.
+ * If other steps come first, {@link DeferredSubmission} does it.
+ */
 @Component
 class CompileDossierDelegate implements JavaDelegate {
 
@@ -19,8 +25,24 @@ class CompileDossierDelegate implements JavaDelegate {
 
     @Override
     public void execute(DelegateExecution execution) {
+        if (!voteFollowsAtOnce((ExecutionEntity) execution)) {
+            execution.setVariable(DeferredSubmission.ITEM, null);
+            return;
+        }
         UUID initiative = UUID.fromString(execution.getProcessBusinessKey());
         UUID item = compileDossier.execute(initiative, ModelPhase.of(execution));
-        execution.setVariable("itemId", item.toString());
+        execution.setVariable(DeferredSubmission.ITEM, item.toString());
+    }
+
+    private static boolean voteFollowsAtOnce(ExecutionEntity execution) {
+        ExecutionEntity caller = execution.getProcessInstance().getSuperExecution();
+        return caller == null
+                || (execution.isProcessInstanceExecution()
+                        && leadsOnlyTo(execution.getActivity(), it -> it.getOutgoingTransitions().isEmpty())
+                        && leadsOnlyTo(caller.getActivity(), DeferredSubmission::opensVote));
+    }
+
+    private static boolean leadsOnlyTo(PvmActivity activity, Predicate<PvmActivity> next) {
+        return activity.getOutgoingTransitions().stream().allMatch(it -> next.test(it.getDestination()));
     }
 }

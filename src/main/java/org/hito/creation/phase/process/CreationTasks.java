@@ -2,13 +2,17 @@ package org.hito.creation.phase.process;
 
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.creation.phase.PlannedDates;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.initiative.TeamRole;
 import org.hito.workflow.task.TaskRow;
@@ -31,10 +35,12 @@ class CreationTasks implements TaskScopes, TaskSubjects {
 
     private final PlannedDates dates;
     private final MessageSource texts;
+    private final Initiatives initiatives;
 
-    CreationTasks(PlannedDates dates, MessageSource texts) {
+    CreationTasks(PlannedDates dates, MessageSource texts, Initiatives initiatives) {
         this.dates = dates;
         this.texts = texts;
+        this.initiatives = initiatives;
     }
 
     @Override
@@ -62,10 +68,24 @@ class CreationTasks implements TaskScopes, TaskSubjects {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
+    /** A step between phases counts towards the next milestone to be submitted, or else towards the last one. */
+    @Override
+    public String partOf(String process, String businessKey) {
+        if (!process.equals(PhaseModels.LIFECYCLE)) {
+            return process;
+        }
+        Initiative initiative = initiatives.get(UUID.fromString(businessKey));
+        Phase current = Objects.requireNonNullElse(initiative.phase(), Phase.MOBILISATION);
+        return PhaseModels.process(EnumSet.range(current, Phase.IMPLEMENTATION).stream()
+                .filter(it -> initiative.milestone(it).status().open())
+                .findFirst()
+                .orElse(Phase.IMPLEMENTATION));
+    }
+
     @Override
     public TaskScope scope(String process, String businessKey) {
         UUID initiative = UUID.fromString(businessKey);
-        // The launch, the only task outside a phase, comes before the last one.
+        // Earlier releases stored no phase for the launch.
         Phase phase = PhaseModels.phase(process).orElse(Phase.IMPLEMENTATION);
         Map<String, UUID> holders =
                 Arrays.stream(TeamRole.values()).collect(Collectors.toMap(TeamRole::modelName, role -> initiative));

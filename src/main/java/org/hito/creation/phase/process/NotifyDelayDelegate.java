@@ -4,6 +4,7 @@ import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.creation.phase.NotifyDelay;
+import org.hito.workflow.task.Reminders;
 import org.springframework.stereotype.Component;
 
 /** Gives notice that the phase has run past its planned date. */
@@ -11,13 +12,18 @@ import org.springframework.stereotype.Component;
 class NotifyDelayDelegate implements JavaDelegate {
 
     private final NotifyDelay notifyDelay;
+    private final Reminders reminders;
 
-    NotifyDelayDelegate(NotifyDelay notifyDelay) {
+    NotifyDelayDelegate(NotifyDelay notifyDelay, Reminders reminders) {
         this.notifyDelay = notifyDelay;
+        this.reminders = reminders;
     }
 
     @Override
     public void execute(DelegateExecution execution) {
+        if (reminders.sendIfBorrowed(execution)) {
+            return;
+        }
         UUID initiative = UUID.fromString(execution.getProcessBusinessKey());
         notifyDelay.execute(initiative, ModelPhase.of(execution));
     }

@@ -1,5 +1,6 @@
 package org.hito.workflow.task.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.command.NotACommand;
@@ -15,6 +16,7 @@ import org.hito.workflow.task.FormSubmission;
 import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.MyTasks.TaskView;
+import org.hito.workflow.task.TaskContext;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -48,6 +50,7 @@ class TaskApi {
     private final TaskForms forms;
     private final FormCommands commands;
     private final FormSubmission submission;
+    private final TaskContext context;
 
     TaskApi(
             MyTasks tasks,
@@ -55,13 +58,14 @@ class TaskApi {
             CompleteTask complete,
             TaskForms forms,
             FormCommands commands,
-            FormSubmission submission) {
+            FormSubmission submission, TaskContext context) {
         this.tasks = tasks;
         this.handle = handle;
         this.complete = complete;
         this.forms = forms;
         this.commands = commands;
         this.submission = submission;
+        this.context = context;
     }
 
     @GetMapping("/api/tasks")
@@ -85,6 +89,12 @@ class TaskApi {
     @GetMapping("/api/tasks/{id}/form")
     FormView form(@PathVariable String id) {
         return FormView.of(handle.form(id));
+    }
+
+    @GetMapping("/api/tasks/{id}/context")
+    @Operation(summary = "List the earlier answers that the holder of a step assigned by the chamber may read")
+    PageOf<TaskContext.EarlierStep> context(@PathVariable String id, @RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+        return PageOf.of(context.of(id), after, PageLimit.of(limit), TaskContext.EarlierStep::form);
     }
 
     @PostMapping("/api/tasks/{id}/claim")

@@ -88,6 +88,9 @@ class TasksOfYearTest {
                 state,
                 false,
                 null,
-                null);
+                null,
+                TaskRow.Routing.STANDARD,
+                null,
+                "operating-year");
     }
 }

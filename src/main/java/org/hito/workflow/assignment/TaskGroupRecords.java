@@ -1,0 +1,52 @@
+package org.hito.workflow.assignment;
+
+import java.util.List;
+import java.util.Set;
+import org.hito.audit.Comparison;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.TrailedRows;
+import org.springframework.stereotype.Component;
+
+/** Declares the chamber's groups. */
+@Component
+class TaskGroupRecords implements RecordDeclaration {
+
+    static final String CREATED = "task.group-created";
+    static final String CHANGED = "task.group-changed";
+    static final String DELETED = "task.group-deleted";
+
+    private static final String NAME = "task-group";
+
+    private final TrailedRows rows;
+
+    TaskGroupRecords(TrailedRows rows) {
+        this.rows = rows;
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(RecordType.of(NAME, "inbox_group")
+                .events(CREATED, CHANGED, DELETED)
+                .page("/task-groups/{id}")
+                .page("/task-groups")
+                .titledBy("name")
+                .notSearchable("Groups are settings, and one page lists them all")
+                .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(new Comparison(
+                NAME,
+                Set.of(CREATED, CHANGED, DELETED),
+                List.of("taskGroup"),
+                List.of("groupKey", "groupName", "members", "groupDeleted"),
+                Comparison.Match.LAST,
+                rows.of("/task-groups/{id}", "id",
+                        """
+                        SELECT id, id AS "taskGroup", key AS "groupKey", name AS "groupName", to_json(members) AS "members:json",
+                          deleted AS "groupDeleted" FROM inbox_group
+                        """),
+                Comparison.Reading::unlessErased));
+    }
+}

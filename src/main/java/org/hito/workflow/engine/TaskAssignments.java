@@ -1,0 +1,50 @@
+package org.hito.workflow.engine;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.camunda.bpm.engine.RepositoryService;
+import org.camunda.bpm.engine.impl.RepositoryServiceImpl;
+import org.camunda.bpm.engine.impl.core.model.PropertyMapKey;
+import org.camunda.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
+import org.hito.workflow.region.TaskAssignment;
+import org.springframework.stereotype.Component;
+
+/** The assignments of the user tasks in deployed models. */
+@Component
+public class TaskAssignments {
+
+    /** By element id. {@link WatchedTasks} fills it while the engine parses a model. */
+    static final PropertyMapKey<String, TaskAssignment> PROPERTY = new PropertyMapKey<>("hitoAssignments");
+
+    private final RepositoryServiceImpl repository;
+    private final Map<String, Map<String, TaskAssignment>> byDefinition = new ConcurrentHashMap<>();
+
+    TaskAssignments(RepositoryService repository) {
+        this.repository = (RepositoryServiceImpl) repository;
+    }
+
+    /** A step that is done again goes back to its own holders, unless the director could have done it the first time. */
+    public TaskAssignment of(String definition, String element, String form) {
+        TaskAssignment drawn = Objects.requireNonNull(in(definition).get(element), element);
+        if (!drawn.hasDynamicForm()) {
+            return drawn;
+        }
+        return in(definition).values().stream()
+                .filter(it -> it.form().equals(form) && !it.includesDirector())
+                .findFirst()
+                .orElse(drawn);
+    }
+
+    /** Whether the element always shows the same form. */
+    public boolean hasFixedForm(String definition, String element) {
+        TaskAssignment drawn = in(definition).get(element);
+        return drawn != null && !drawn.hasDynamicForm();
+    }
+
+    private Map<String, TaskAssignment> in(String definition) {
+        return byDefinition.computeIfAbsent(definition, id -> new TreeMap<>(
+                ((ProcessDefinitionEntity) repository.getDeployedProcessDefinition(id)).getProperties().get(PROPERTY)));
+    }
+}

@@ -1,0 +1,64 @@
+package org.hito.workflow.group;
+
+import java.util.List;
+import java.util.Map;
+import org.hito.command.CommandRoute;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.platform.Permission;
+import org.hito.workflow.assignment.Assignees;
+import org.hito.workflow.assignment.TaskGroup;
+import org.hito.workflow.assignment.TaskGroups;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskForms;
+import org.springframework.core.annotation.Order;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** An administrator replaces a group's name and members. Its open tasks follow. */
+@Order(2)
+@CommandRoute(name = "define-task-group", summary = "Replace the name and members of a group", page = "/task-groups/{id}/change", api = "PUT /api/task-groups/{id}", notice = "task-group.saved")
+@CommandForm(title = "task-group.change")
+public class ChangeTaskGroup implements FormCommand<TaskGroup, TaskGroup> {
+
+    private final TaskGroups groups;
+    private final TaskGroupDirectory directory;
+    private final Assignees assignees;
+    private final People people;
+
+    ChangeTaskGroup(TaskGroups groups, TaskGroupDirectory directory, Assignees assignees, People people) {
+        this.groups = groups;
+        this.directory = directory;
+        this.assignees = assignees;
+        this.people = people;
+    }
+
+    @Override
+    public Permission permission(TaskGroup group) {
+        return people.permission(Role.ADMINISTRATOR);
+    }
+
+    @Override
+    public FormPrefill prefill(TaskGroup group) {
+        ObjectNode data = JsonNodeFactory.instance.objectNode().put("name", group.name()).put("key", group.key());
+        ArrayNode members = data.putArray("members");
+        directory.view(group).members().forEach(it -> members.add(it.username()));
+        return new FormPrefill(data, Map.of("people", assignees.people()));
+    }
+
+    @Override
+    public TaskForms.Handed adjust(TaskForms.Handed form, TaskGroup group) {
+        return form.showing(List.of("key"));
+    }
+
+    @Override
+    public TaskGroup execute(TaskGroup before, FormInput input) {
+        TaskGroup group = input.validate(DefineTaskGroupForm.class).toGroup(before.id(), people);
+        groups.change(group);
+        return group;
+    }
+}

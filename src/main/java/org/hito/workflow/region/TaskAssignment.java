@@ -1,0 +1,82 @@
+package org.hito.workflow.region;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.camunda.bpm.model.bpmn.impl.BpmnModelConstants;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a model says about a user task: its form, who does it, and by when. An absent attribute is an empty string.
+ *
+ * @param groups roles, and keys of the chamber's own groups
+ * @param person a username; it takes precedence over the groups
+ */
+public record TaskAssignment(String form, List<String> groups, String person, String dueDate) {
+
+    public static final int MAX_WORKING_DAYS = 365;
+
+    /** The role names that Hito defines. No group may have one as its key. */
+    public static final Set<String> ROLES =
+            Set.of("director", "professional", "secretary", "chair", "group", "owner", "seat", "adviser");
+
+    private static final Set<String> EXTENSIBLE = Set.of(
+            "initiative-lifecycle", "phase-mobilisation", "phase-strategy", "phase-structuring", "phase-implementation",
+            "founding", "operating-year", "project-gating", "project-stage", "project-gate");
+
+    private static final Pattern DAYS = Pattern.compile("P(\\d{1,3})D");
+
+    public static TaskAssignment of(UserTask task) {
+        return of(name -> task.getAttributeValueNs(BpmnModelConstants.CAMUNDA_NS, name));
+    }
+
+    /** @param attributes returns an attribute of Camunda's namespace by its name */
+    public static TaskAssignment of(Function<String, @Nullable String> attributes) {
+        UnaryOperator<String> text = name -> Objects.toString(attributes.apply(name), "").strip();
+        return new TaskAssignment(
+                text.apply("formRef"), split(text.apply("candidateGroups")), text.apply("assignee"), text.apply("dueDate"));
+    }
+
+    static List<String> split(String names) {
+        return Arrays.stream(names.split(",")).map(String::strip).filter(it -> !it.isEmpty()).distinct().sorted().toList();
+    }
+
+    /** Whether a chamber may add steps to this process, and give steps to its own groups and people. */
+    public static boolean isExtensible(String process) {
+        return EXTENSIBLE.contains(process);
+    }
+
+    /** The roles that somebody can hold in an {@linkplain #isExtensible extensible} process. */
+    public static List<String> rolesIn(String process) {
+        return process.startsWith("project-")
+                ? List.of("director", "professional", "secretary", "chair", "group")
+                : List.of("director", "professional", "secretary", "chair");
+    }
+
+    /** The named person, or else the groups. */
+    public List<String> candidates() {
+        return person.isEmpty() ? groups : List.of(person);
+    }
+
+    public boolean includesDirector() {
+        return person.isEmpty() && groups.contains("director");
+    }
+
+    /** Whether the form is chosen at run time, as it is for a step that is done again. */
+    public boolean hasDynamicForm() {
+        return form.startsWith("${");
+    }
+
+    /** Null if the due date is absent or invalid. */
+    public @Nullable Integer workingDays() {
+        Matcher days = DAYS.matcher(dueDate);
+        int number = days.matches() ? Integer.parseInt(days.group(1)) : 0;
+        return number >= 1 && number <= MAX_WORKING_DAYS ? number : null;
+    }
+}

@@ -1,0 +1,46 @@
+package org.hito.workflow.task;
+
+import java.util.function.Predicate;
+import org.hito.identity.PeopleRegister;
+import org.hito.identity.PersonAdded;
+import org.hito.platform.scheduling.OnTheHour;
+import org.hito.workflow.assignment.TaskGroups;
+import org.hito.workflow.engine.TaskAssignments;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+/** Moves open tasks to their current holders after a group or an account has changed. */
+@Component
+class TaskRerouting {
+
+    private final TaskTable table;
+    private final TaskAssignments assignments;
+    private final TaskProjection projection;
+
+    TaskRerouting(TaskTable table, TaskAssignments assignments, TaskProjection projection) {
+        this.table = table;
+        this.assignments = assignments;
+        this.projection = projection;
+    }
+
+    @EventListener
+    void on(TaskGroups.Changed group) {
+        refresh(task -> assignments.of(task.processDefinition(), task.element(), task.form()).groups().contains(group.key()));
+    }
+
+    @EventListener(PersonAdded.class)
+    void personAdded() {
+        refresh(task -> task.routing() == TaskRow.Routing.FALLBACK);
+    }
+
+    /** The hourly run covers changes that publish no event, such as a new secretary or a reopened account. */
+    @OnTheHour
+    @EventListener(PeopleRegister.AccessClosed.class)
+    void refreshAll() {
+        refresh(task -> true);
+    }
+
+    private void refresh(Predicate<TaskRow> affected) {
+        table.routed().stream().filter(affected).map(TaskRow::id).forEach(projection::refresh);
+    }
+}

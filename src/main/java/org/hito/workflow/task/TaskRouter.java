@@ -1,0 +1,109 @@
+package org.hito.workflow.task;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.TeamRole;
+import org.hito.workflow.assignment.Assignees;
+import org.hito.workflow.region.TaskAssignment;
+import org.hito.workflow.task.TaskRow.Routing;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Turns the roles, groups and people that a model names into audience keys. */
+@Component
+class TaskRouter {
+
+    static final String SEAT = "seat";
+
+    record Route(Routing routing, List<String> audience) {}
+
+    private final Map<String, TaskScopes> modules = new HashMap<>();
+    private final Assignees assignees;
+    private final AudienceMembers members;
+    private final Initiatives initiatives;
+    private final People people;
+
+    TaskRouter(List<TaskScopes> scopes, Assignees assignees, AudienceMembers members, Initiatives initiatives, People people) {
+        scopes.forEach(it -> it.processes().forEach(process -> modules.put(process, it)));
+        this.assignees = assignees;
+        this.members = members;
+        this.initiatives = initiatives;
+        this.people = people;
+    }
+
+    TaskScopes module(String process) {
+        return Objects.requireNonNull(modules.get(process), () -> "No module handles the tasks of process " + process);
+    }
+
+    Route route(String process, String businessKey, String element, @Nullable UUID seat, TaskAssignment assignment, TaskScope scope) {
+        List<String> instead = module(process).instead(process, businessKey, element);
+        if (!instead.isEmpty()) {
+            return new Route(Routing.STANDARD, instead);
+        }
+        boolean standard = assignment.includesDirector() && scope.holders().keySet().containsAll(assignment.groups());
+        if (!standard && TaskAssignment.isExtensible(process)) {
+            List<String> keys = assignment.person().isEmpty()
+                    ? keys(assignment.groups(), scope)
+                    : named(assignees.person(assignment.person()).stream()).toList();
+            return holders(keys).isEmpty() ? fallback(scope) : new Route(Routing.CUSTOM, keys);
+        }
+        List<String> keys = new ArrayList<>();
+        for (String role : assignment.groups()) {
+            if (seat != null && role.equals(SEAT)) {
+                List<UUID> sitting = scope.sitting().get(seat);
+                if (sitting == null) {
+                    keys.add(Audience.key(SEAT, seat));
+                } else {
+                    sitting.forEach(it -> keys.add(Audience.key(Audience.OWNER, it)));
+                }
+            } else if (seat != null && role.equals("adviser")) {
+                module(process).inPerson(process, businessKey, seat).ifPresent(it -> keys.add(Audience.key(Audience.PERSON, it)));
+            } else if (scope.holders().containsKey(role)) {
+                keys.add(Audience.key(role, scope.holders().get(role)));
+            }
+        }
+        // The director never answers for a seat.
+        return keys.isEmpty() && seat == null ? fallback(scope) : new Route(Routing.STANDARD, keys);
+    }
+
+    /** Unknown names are left out. A group is expanded to its members, so that reading an inbox needs no further query. */
+    List<String> keys(List<String> rolesAndGroups, TaskScope scope) {
+        return rolesAndGroups.stream().flatMap(it -> keys(it, scope)).distinct().toList();
+    }
+
+    private Stream<String> keys(String name, TaskScope scope) {
+        if (!TaskAssignment.ROLES.contains(name)) {
+            return named(assignees.members(name).stream());
+        }
+        UUID holder = scope.holders().get(name);
+        if (holder == null && name.equals("chair") && scope.initiative() != null) {
+            holder = initiatives.get(scope.initiative()).body();
+        }
+        return Stream.ofNullable(holder).map(it -> Audience.key(name, it));
+    }
+
+    private static Stream<String> named(Stream<UUID> people) {
+        return people.map(it -> Audience.key(Audience.NAMED, it));
+    }
+
+    /** The people in an audience who can sign in. */
+    Set<UUID> holders(Collection<String> keys) {
+        return people.all(members.of(keys)).values().stream().filter(PersonView::enabled).map(PersonView::id).collect(Collectors.toSet());
+    }
+
+    static Route fallback(TaskScope scope) {
+        UUID initiative = Objects.requireNonNull(scope.initiative(), "Nobody holds the role, and there is no director");
+        return new Route(Routing.FALLBACK, List.of(Audience.key(TeamRole.DIRECTOR.modelName(), initiative)));
+    }
+}

@@ -1,0 +1,22 @@
+package org.hito.workflow.task.process;
+
+import org.camunda.bpm.engine.delegate.DelegateExecution;
+import org.camunda.bpm.engine.delegate.JavaDelegate;
+import org.hito.workflow.task.Reminders;
+import org.springframework.stereotype.Component;
+
+/** The standard reminder task. */
+@Component
+class RemindDelegate implements JavaDelegate {
+
+    private final Reminders reminders;
+
+    RemindDelegate(Reminders reminders) {
+        this.reminders = reminders;
+    }
+
+    @Override
+    public void execute(DelegateExecution execution) {
+        reminders.send(execution);
+    }
+}
