@@ -1,27 +1,105 @@
 package org.hito.workflow.region;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.instance.MessageEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+import org.camunda.bpm.model.bpmn.instance.StartEvent;
+import org.camunda.bpm.model.bpmn.instance.SubProcess;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
+import org.camunda.bpm.model.xml.instance.ModelElementInstance;
+import org.jspecify.annotations.Nullable;
 
-/** Checks who each user task is for. */
+/** Checks where user tasks are, who they are for, and when they are due. */
 public final class AssignmentCheck {
+
+    private static final Pattern GROUP_KEY = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,39}");
+
+    /** The rules on conflicts of interest choose who fills in these forms. */
+    private static final Set<String> GATE_DECISIONS = Set.of("decide-gate", "decide-unmet");
 
     private AssignmentCheck() {}
 
-    static void check(String file, BpmnModelInstance model, Vocabulary vocabulary, List<ModelFault> faults) {
+    static void check(String file, BpmnModelInstance model, List<ModelFault> faults) {
+        String process = process(file);
+        Set<String> forms = new HashSet<>();
         for (UserTask task : model.getModelElementsByType(UserTask.class)) {
-            
-            if (TaskAssignment.of(task).candidates().isEmpty()) {
-                faults.add(ModelFault.error(file, task.getId(), "unassigned", String.join(", ", new TreeSet<>(vocabulary.roles()))));
+            TaskAssignment assignment = TaskAssignment.of(task);
+            String id = task.getId();
+            if (assignment.candidates().isEmpty()) {
+                faults.add(ModelFault.error(file, id, "unassigned", roles(process)));
+            }
+            if (!TaskAssignment.isExtensible(process)) {
+                continue;
+            }
+            checkGroups(file, id, assignment.groups(), faults);
+            if (!assignment.dueDate().isEmpty() && assignment.workingDays() == null) {
+                faults.add(ModelFault.warning(file, id, "due-date", assignment.dueDate(), TaskAssignment.MAX_WORKING_DAYS));
+            }
+            if (GATE_DECISIONS.contains(assignment.form()) && !(assignment.includesDirector() && assignment.groups().size() == 1)) {
+                faults.add(ModelFault.warning(file, id, "gate-decider"));
+            }
+            if (followsHoldOrWithdrawal(task)) {
+                faults.add(ModelFault.warning(file, id, "step-in-hold"));
+            }
+            if (process.startsWith(MethodCheck.PHASE) && !forms.add(assignment.form())) {
+                faults.add(ModelFault.notice(file, id, "form-used-twice", assignment.form()));
             }
         }
+    }
+
+    /** In a process that is not extensible, the user tasks must match those of the shipped file, if there is one. */
+    static void checkFixedSteps(String file, BpmnModelInstance model, byte @Nullable [] shipped, List<ModelFault> faults) {
+        BpmnModelInstance standard = shipped == null || TaskAssignment.isExtensible(process(file)) ? null : ProcessCheck.read(file, shipped, faults);
+        if (standard == null) {
+            return;
+        }
+        for (UserTask task : model.getModelElementsByType(UserTask.class)) {
+            if (!(standard.getModelElementById(task.getId()) instanceof UserTask original)) {
+                faults.add(ModelFault.warning(file, task.getId(), "process-not-extensible"));
+                continue;
+            }
+            TaskAssignment assignment = TaskAssignment.of(task);
+            List<String> roles = TaskAssignment.of(original).groups();
+            if (!TaskAssignment.ROLES.containsAll(assignment.groups())) {
+                faults.add(ModelFault.error(file, task.getId(), "assignment-fixed", String.join(",", roles)));
+            } else if (!assignment.equals(new TaskAssignment(assignment.form(), roles, "", ""))) {
+                faults.add(ModelFault.warning(file, task.getId(), "assignment-fixed", String.join(",", roles)));
+            }
+        }
+    }
+
+    static void checkGroups(String file, String element, List<String> groups, List<ModelFault> faults) {
+        String process = process(file);
+        for (String group : groups) {
+            if (!GROUP_KEY.matcher(group).matches()) {
+                faults.add(ModelFault.error(file, element, "group-key", group));
+            } else if (TaskAssignment.ROLES.contains(group) && !TaskAssignment.rolesIn(process).contains(group)) {
+                faults.add(ModelFault.notice(file, element, "role-not-held", group, roles(process)));
+            }
+        }
+    }
+
+    /** In the extensible processes, only a hold or a withdrawal starts a subprocess by a message. */
+    private static boolean followsHoldOrWithdrawal(ModelElementInstance element) {
+        return element.getParentElement() instanceof SubProcess parent
+                && (followsHoldOrWithdrawal(parent) || parent.getChildElementsByType(StartEvent.class).stream()
+                        .anyMatch(it -> !it.getChildElementsByType(MessageEventDefinition.class).isEmpty()));
+    }
+
+    private static String roles(String process) {
+        return String.join(", ", TaskAssignment.rolesIn(process));
+    }
+
+    static String process(String file) {
+        return file.substring(file.lastIndexOf('/') + 1).replace(".bpmn", "");
     }
 
     /** Notices about groups and people that are not available. They need the database, so they are not part of the main check. */

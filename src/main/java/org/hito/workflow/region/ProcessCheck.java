@@ -1,7 +1,6 @@
 package org.hito.workflow.region;
 
 import java.io.ByteArrayInputStream;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,7 +16,6 @@ import org.camunda.bpm.model.bpmn.instance.Message;
 import org.camunda.bpm.model.bpmn.instance.Process;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
-import org.camunda.bpm.model.bpmn.instance.TimerEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +61,7 @@ final class ProcessCheck {
         model.getModelElementsByType(CallActivity.class).forEach(this::call);
         model.getModelElementsByType(ExclusiveGateway.class).forEach(this::gateway);
         model.getModelElementsByType(FlowNode.class).forEach(this::way);
-        AssignmentCheck.check(file, model, words, faults);
+        AssignmentCheck.check(file, model, faults);
         TimerCheck.check(file, model, words, faults);
         model.getModelElementsByType(Message.class).forEach(it -> {
             if (!words.messages().contains(it.getName())) {

@@ -63,6 +63,7 @@ public final class RegionModels {
                     OwnVariables own = OwnVariables.of(file, model, all, words.variables());
                     new ProcessCheck(file, words, it -> there(all, it), faults).check(model, own);
                     logic.check(file, model, own);
+                    AssignmentCheck.checkFixedSteps(file, model, standard.get(file), faults);
                     MethodCheck.check(file, model, faults);
                     if (!there(standard, file.substring(file.lastIndexOf('/')))) {
                         MethodCheck.checkAdded(file, model, faults);

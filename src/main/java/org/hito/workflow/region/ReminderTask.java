@@ -26,8 +26,6 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperties;
  */
 public record ReminderTask(List<String> recipients, List<String> userTasks) {
 
-    static final String DELEGATE = "${remindDelegate}";
-
     public static ReminderTask of(ServiceTask task) {
         List<String> recipients = Stream.ofNullable(task.getExtensionElements())
                 .flatMap(it -> it.getChildElementsByType(CamundaProperties.class).stream())
