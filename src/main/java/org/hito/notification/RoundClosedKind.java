@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.council.round.AtSession;
 import org.hito.council.round.Round;
+import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundAdjourned;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.round.RoundLapsed;
@@ -28,6 +29,7 @@ class RoundClosedKind implements NoticeKind {
     private final Moments moments;
     private final MessageSource texts;
     private final AtSession atSession;
+    private final RoundAccess access;
 
     RoundClosedKind(
             Outbox outbox,
@@ -35,13 +37,14 @@ class RoundClosedKind implements NoticeKind {
             Readers readers,
             Moments moments,
             MessageSource texts,
-            AtSession atSession) {
+            AtSession atSession, RoundAccess access) {
         this.outbox = outbox;
         this.rounds = rounds;
         this.readers = readers;
         this.moments = moments;
         this.texts = texts;
         this.atSession = atSession;
+        this.access = access;
     }
 
     @Override
@@ -85,6 +88,9 @@ class RoundClosedKind implements NoticeKind {
         Set<UUID> concerned = new HashSet<>(round.call().inSession() ? Set.of() : members);
         if (round.item().initiative() != null) {
             concerned.addAll(readers.team(round.item().initiative()));
+        }
+        if (access.isSubmittingAdministrator(round.item(), round.item().submitter())) {
+            concerned.add(round.item().submitter());
         }
         if (round.call().inSession()) {
             concerned.removeAll(members);

@@ -145,7 +145,20 @@ public class RoundAccess implements ClosedDossiers {
     /** The acting person may open the round. */
     public boolean sees(Round round) {
         UUID person = currentActor.person();
-        return round.seatFor(person).isPresent() || sees(people.current(), round.item()) || keeps(round.item(), person);
+        return round.seatFor(person).isPresent() || sees(people.current(), round.item()) || keeps(round.item(), person) || isSubmittingAdministrator(round.item(), person);
+    }
+
+    /** An administrator follows the vote on a community matter that they submitted, such as a process release. */
+    public boolean isSubmittingAdministrator(Item item, UUID person) {
+        return item.initiative() == null
+                && item.submitter().equals(person)
+                && people.find(person).filter(it -> it.has(Role.ADMINISTRATOR)).isPresent();
+    }
+
+    /** Whether the current user sees the item's votes, but not the council's minutes and audit log. */
+    public boolean seesOnlyAsSubmitter(Item item) {
+        UUID person = currentActor.person();
+        return isSubmittingAdministrator(item, person) && !sees(people.current(), item) && !keeps(item, person);
     }
 
     /** The person convened or keeps a session that has the item on its agenda, or had. */

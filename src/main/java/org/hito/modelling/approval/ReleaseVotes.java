@@ -27,9 +27,9 @@ import org.springframework.stereotype.Component;
 public class ReleaseVotes {
 
     /**
-     * The latest round, as far as an administrator may know it. Remarks and conditions are empty until the council has decided.
+     * The latest round, as far as every administrator may know it. Remarks and conditions are empty until the council has decided.
      *
-     * @param remarks without their authors, because administrators do not see who voted how
+     * @param remarks without their authors, because only those who may open the round see who voted how
      * @param round null if the user may not open the round's page
      * @param deadline null unless a written vote is open
      */
@@ -69,7 +69,7 @@ public class ReleaseVotes {
         if (!round.map(roundAccess::sees).orElseGet(() -> release.activatedAt() != null && isCouncilMember())) {
             throw new NotFound("problem.not-found");
         }
-        if (round.filter(this::isRecused).isPresent()) {
+        if (round.filter(it -> it.papersClosedTo(people.current().id())).isPresent()) {
             throw new NotAllowed("problem.recused");
         }
         return release;
@@ -84,16 +84,12 @@ public class ReleaseVotes {
         return bodies.communityCouncil().filter(access.bodiesOf(people.current().id())::contains).isPresent();
     }
 
-    private boolean isRecused(Round round) {
-        return round.papersClosedTo(people.current().id());
-    }
-
     private Optional<Round> lastRound(ModelRelease release) {
         return Optional.ofNullable(release.item()).flatMap(rounds::last);
     }
 
     private VoteSummary summary(Round round) {
-        boolean disclosed = round.end().outcome() != null && !isRecused(round);
+        boolean disclosed = round.end().outcome() != null;
         return new VoteSummary(
                 roundAccess.sees(round) ? round.id() : null,
                 round.number(),
