@@ -12,10 +12,10 @@ final class ComponentRules {
 
     private final FieldType type;
     private final ObjectNode component;
-    private final Consumer<String> problems;
+    private final Consumer<SchemaReason> problems;
     private boolean sound = true;
 
-    ComponentRules(FieldType type, ObjectNode component, Consumer<String> problems) {
+    ComponentRules(FieldType type, ObjectNode component, Consumer<SchemaReason> problems) {
         this.type = type;
         this.component = component;
         this.problems = problems;
@@ -39,34 +39,32 @@ final class ComponentRules {
 
     private void attributes() {
         for (String attribute : component.propertyNames()) {
-            if (attribute.equals("disabled")) {
-                refuse("'disabled' is not supported; use 'readonly'");
-            } else if (!ComponentAttributes.allows(type, attribute)) {
-                refuse("attribute '" + attribute + "' is not supported for " + type.camundaName());
+             if (!ComponentAttributes.allows(type, attribute)) {
+                refuse(SchemaReason.of("type-attribute", attribute, type.camundaName()));
             }
         }
         for (String object : Set.of("validate", "properties")) {
             if (component.has(object) && !component.path(object).isObject()) {
-                refuse(object + " must be an object");
+                refuse(SchemaReason.of("object", object));
             }
         }
         for (String attribute : component.path("validate").propertyNames()) {
             if (!ComponentAttributes.allowsValidation(type, attribute)) {
-                refuse("validate." + attribute + " is not supported for " + type.camundaName());
+                refuse(SchemaReason.of("validation", attribute, type.camundaName()));
             }
         }
         for (String flag : Set.of("readonly", "allowAddRemove", "multiple", "isRepeating")) {
             if (component.has(flag) && !component.path(flag).isBoolean()) {
-                refuse("'" + flag + "' must be true or false, not an expression");
+                refuse(SchemaReason.of("switch", flag));
             }
         }
         JsonNode required = component.path("validate").path("required");
         if (!required.isMissingNode() && !required.isBoolean()) {
-            refuse("validate.required must be true or false");
+            refuse(SchemaReason.of("required"));
         }
         component.path("properties").forEachEntry((name, value) -> {
             if (!value.isString()) {
-                refuse("properties." + name + " must be a text");
+                refuse(SchemaReason.of("property", name));
             }
         });
     }
@@ -78,17 +76,12 @@ final class ComponentRules {
                 continue;
             }
             if (!text.isString()) {
-                refuse("'" + attribute + "' must be a text");
+                refuse(SchemaReason.of("plain", attribute));
             } else if (text.stringValue().startsWith("=") || text.stringValue().contains("{{")) {
-                refuse("'" + attribute + "' must be plain, not an expression");
+                refuse(SchemaReason.of("plain", attribute));
             }
         }
-        boolean speaks = type != FieldType.TEXT && type != FieldType.SEPARATOR && type != FieldType.GROUP;
-        if (speaks
-                && component.path("label").asString("").isBlank()
-                && component.path("dateLabel").asString("").isBlank()) {
-            refuse("needs a label");
-        }
+        
         if (type == FieldType.TEXT) {
             Markdown.problem(component.path("text").asString("")).ifPresent(this::refuse);
         }
@@ -102,40 +95,39 @@ final class ComponentRules {
         if (!conditional.isObject()
                 || conditional.size() != 1
                 || !conditional.path("hide").isString()) {
-            refuse("conditional must be {\"hide\": \"=...\"}");
+            refuse(SchemaReason.of("conditional"));
             return;
         }
         try {
             for (String read :
                     HideCondition.parse(conditional.path("hide").stringValue()).reads()) {
                 if (!earlier.contains(read)) {
-                    refuse("the condition reads '" + read + "', which is no earlier field of the same level");
+                    refuse(SchemaReason.of("condition-field", read));
                 }
             }
-        } catch (IllegalArgumentException e) {
-            refuse(String.valueOf(e.getMessage()));
+        } catch (InvalidCondition e) { refuse(e.reason());
         }
     }
 
     private void kind() {
         if (type == FieldType.DATE
                 && !component.path("subtype").asString("date").equals("date")) {
-            refuse("only dates without time are supported (subtype 'date')");
+            refuse(SchemaReason.of("date"));
         }
         if (type == FieldType.NUMBER) {
             within("decimalDigits", component.path("decimalDigits"), 0, 6);
             if (component.has("increment") && !ModelerDefaults.isStep(component.path("increment"))) {
-                refuse("increment must be a number above 0");
+                refuse(SchemaReason.of("increment"));
             }
         }
         if (type == FieldType.LIST) {
             within("defaultRepetitions", component.path("defaultRepetitions"), 0, RowRule.MAX_ROWS);
             if (component.path("validate").path("required").asBoolean(false)
                     && component.path("defaultRepetitions").asInt(1) < 1) {
-                refuse("a required list needs defaultRepetitions of at least 1");
+                refuse(SchemaReason.of("required-list"));
             }
             if (!component.path("isRepeating").asBoolean(true)) {
-                refuse("isRepeating false is not supported");
+                refuse(SchemaReason.of("repeating"));
             }
         }
         String validationType =
@@ -143,15 +135,15 @@ final class ComponentRules {
         if (!validationType.isEmpty()
                 && !validationType.equals("custom")
                 && ModelerDefaults.pattern(validationType).isEmpty()) {
-            refuse("validationType '" + validationType + "' is not supported; write a pattern");
+            refuse(SchemaReason.of("validation-type", validationType));
         }
         component.path("appearance").forEachEntry((name, value) -> {
             if (!value.isString() || value.stringValue().startsWith("=")) {
-                refuse("appearance." + name + " must be a plain text, not an expression");
+                refuse(SchemaReason.of("plain", name));
             }
         });
         if (component.has("accept") && !component.path("accept").isString()) {
-            refuse("'accept' must be a text");
+            refuse(SchemaReason.of("accept"));
         }
     }
 
@@ -162,7 +154,7 @@ final class ComponentRules {
         ordered("minLength", "maxLength");
         for (String bound : new String[] {"min", "max"}) {
             if (validate.has(bound) && !validate.path(bound).isNumber()) {
-                refuse("validate." + bound + " must be a number");
+                refuse(SchemaReason.of("number", bound));
             }
         }
         ordered("min", "max");
@@ -172,7 +164,7 @@ final class ComponentRules {
         JsonNode least = component.path("validate").path(low);
         JsonNode most = component.path("validate").path(high);
         if (least.isNumber() && most.isNumber() && least.decimalValue().compareTo(most.decimalValue()) > 0) {
-            refuse("validate." + low + " is above validate." + high);
+            refuse(SchemaReason.of("range", low, high));
         }
     }
 
@@ -181,11 +173,11 @@ final class ComponentRules {
             return;
         }
         if (!value.isInt() || value.intValue() < least || value.intValue() > most) {
-            refuse(name + " must be a whole number from " + least + " to " + most);
+            refuse(SchemaReason.of("whole-number", name, least, most));
         }
     }
 
-    private void refuse(String reason) {
+    private void refuse(SchemaReason reason) {
         sound = false;
         problems.accept(reason);
     }

@@ -9,42 +9,40 @@ import tools.jackson.databind.JsonNode;
 final class ExampleRules {
     private ExampleRules() {}
 
-    static void compile(JsonNode component, Consumer<String> refuse) {
+    static void compile(JsonNode component, Consumer<SchemaReason> refuse) {
         JsonNode pattern = component.path("validate").path("pattern");
         if (pattern.isMissingNode()) {
             return;
         }
         if (pattern.asString("").isEmpty()) {
-            refuse.accept("validate.pattern must be a text");
+            refuse.accept(SchemaReason.of("pattern-text"));
             return;
         }
         try {
             Pattern.compile(pattern.asString(""));
         } catch (PatternSyntaxException e) {
-            refuse.accept("validate.pattern is not supported by RE2: " + e.getMessage());
+            refuse.accept(SchemaReason.of("pattern", String.valueOf(e.getMessage())));
         }
-        if (!component.path("properties").path("example").isString()) {
-            refuse.accept("validate.pattern needs properties.example, a value that it accepts");
-        }
+        
     }
 
     /** For components without other problems; what lies inside one is read when its own turn comes. */
-    static void check(JsonNode component, Consumer<String> refuse) {
+    static void check(JsonNode component, Consumer<SchemaReason> refuse) {
         if (component.has("components")) {
             return;
         }
         FormField field = FieldReader.field(component, "", false);
-        if (field.validation().pattern() != null) {
+        if (field.validation().pattern() != null && component.path("properties").has("example")) {
             passes(field, component.path("properties").path("example"), FormData.Mode.COMPLETE, "example", refuse);
         }
         field.defaultValue().ifPresent(value -> passes(field, value, FormData.Mode.DRAFT, "defaultValue", refuse));
     }
 
     private static void passes(
-            FormField field, JsonNode value, FormData.Mode mode, String name, Consumer<String> refuse) {
+            FormField field, JsonNode value, FormData.Mode mode, String name, Consumer<SchemaReason> refuse) {
         ValueCheck.Refusal refusal = ValueCheck.of(field, value, mode).error();
         if (refusal != null) {
-            refuse.accept(name + " is refused by the field's own rules (" + refusal.code() + ")");
+            refuse.accept(SchemaReason.of("own-rules", name, refusal.code()));
         }
     }
 }

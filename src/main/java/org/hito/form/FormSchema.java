@@ -52,6 +52,11 @@ public final class FormSchema {
         return json.path("title").asString("");
     }
 
+    /** The same form with this title. */
+    public FormSchema titled(String title) {
+        return new FormSchema(module, json().put("title", title));
+    }
+
     /** The complete schema as handed out; a copy. */
     public ObjectNode json() {
         return json.deepCopy();

@@ -84,15 +84,14 @@ public final class HideCondition {
 
     private static HideCondition read(String text) {
         if (!text.startsWith("=")) {
-            throw new IllegalArgumentException("a condition starts with '='");
+            throw new InvalidCondition(SchemaReason.of("condition-start"));
         }
         if (text.length() > LONGEST) {
-            throw new IllegalArgumentException("the condition is longer than " + LONGEST + " characters");
+            throw new InvalidCondition(SchemaReason.of("condition-length", LONGEST));
         }
         var parsed = FEEL.parseExpression(text.substring(1).strip());
         if (parsed.isFailure()) {
-            throw new IllegalArgumentException(
-                    "the condition is no FEEL: " + parsed.failure().message());
+            throw new InvalidCondition(SchemaReason.of("condition-syntax", parsed.failure().message()));
         }
         Set<String> reads = new LinkedHashSet<>();
         collect(parsed.parsedExpression().expression(), reads);
@@ -104,19 +103,17 @@ public final class HideCondition {
             return;
         }
         if (!SYNTAX.contains(part.productPrefix())) {
-            throw new IllegalArgumentException("the condition uses " + part.productPrefix()
-                    + "; conditions compare earlier fields with constants");
+            throw new InvalidCondition(SchemaReason.of("condition-construct", part.productPrefix()));
         }
         if (node instanceof Ref reference) {
             if (reference.names().size() != 1) {
-                throw new IllegalArgumentException("the condition reads a field of another level");
+                throw new InvalidCondition(SchemaReason.of("condition-level"));
             }
             reads.add(reference.names().head());
             return;
         }
         if (node instanceof FunctionInvocation call && !FUNCTIONS.contains(call.function())) {
-            throw new IllegalArgumentException("the condition calls " + call.function() + "(); it may call "
-                    + String.join(", ", FUNCTIONS.stream().sorted().toList()));
+            throw new InvalidCondition(SchemaReason.of("condition-function", call.function(), String.join(", ", FUNCTIONS.stream().sorted().toList())));
         }
         for (int i = 0; i < part.productArity(); i++) {
             collect(part.productElement(i), reads);

@@ -6,9 +6,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The small Markdown of text blocks: paragraphs, {@code **bold**}, headings, which are bold paragraphs, and lists; parsed to parts that a template escapes. */
+/** The small Markdown of text blocks: paragraphs, {@code **bold**}, italics, code, links, headings, which are bold paragraphs, and lists; parsed to parts that a template escapes. */
 public final class Markdown {
-    private static final Pattern OUTSIDE = Pattern.compile("(?m)]\\(|<[A-Za-z/!]|^```|^> |^\\|");
+    private static final Pattern OUTSIDE = Pattern.compile("(?m)]\\((?!https?://|mailto:)|!\\[[^\\]]*]\\(|<[A-Za-z/!]|^```|^> |^\\|");
+    private static final Pattern INLINE = Pattern.compile("`(?<code>[^`]+)`"
+            + "|\\[(?<label>[^\\[\\]]+)]\\((?<url>(?:https?://|mailto:)[^\\s)]+)\\)"
+            + "|(?<![\\p{L}\\d*_])(?<mark>[*_])(?<italic>[^*_\\s][^*_]*)(?<!\\s)\\k<mark>(?![\\p{L}\\d*_])");
     private static final Pattern HEADING = Pattern.compile("(?m)^\\h*#{1,6}\\h+(.*)$");
     private static final Pattern BULLET = Pattern.compile("[-*] +(.*)");
     private static final Pattern NUMBER = Pattern.compile("\\d{1,3}[.)] +(.*)");
@@ -16,7 +19,14 @@ public final class Markdown {
     private Markdown() {}
 
     /** Text of one look. */
-    public record Span(String text, boolean bold) {}
+    public record Span(String text, boolean bold, Style style, String url) {
+
+        public enum Style { PLAIN, ITALIC, CODE, LINK }
+
+        Span(String text, boolean bold) {
+            this(text, bold, Style.PLAIN, "");
+        }
+    }
 
     /** A paragraph (one line) or a list (a line each). */
     public record Block(Kind kind, List<List<Span>> lines) {
@@ -28,12 +38,12 @@ public final class Markdown {
         }
     }
 
-    static Optional<String> problem(String text) {
+    static Optional<SchemaReason> problem(String text) {
         if (text.isBlank()) {
-            return Optional.of("needs a text");
+            return Optional.of(SchemaReason.of("text-empty"));
         }
         return OUTSIDE.matcher(text).find()
-                ? Optional.of("its text may hold paragraphs, **bold** and lists only (no links, tables, HTML)")
+                ? Optional.of(SchemaReason.of("markdown"))
                 : Optional.empty();
     }
 
@@ -81,9 +91,29 @@ public final class Markdown {
         for (int i = 0; i < parts.length; i++) {
             boolean closed = i % 2 == 0 || i < parts.length - 1;
             if (!parts[i].isEmpty() || !closed) {
-                spans.add(new Span(closed ? parts[i] : "**" + parts[i], i % 2 == 1 && closed));
+                spans.addAll(inline(closed ? parts[i] : "**" + parts[i], i % 2 == 1 && closed));
             }
         }
+        return spans;
+    }
+
+    private static List<Span> inline(String text, boolean bold) {
+        List<Span> spans = new ArrayList<>();
+        Matcher mark = INLINE.matcher(text);
+        int from = 0;
+        while (mark.find()) {
+            spans.add(new Span(text.substring(from, mark.start()), bold));
+            if (mark.group("code") != null) {
+                spans.add(new Span(mark.group("code"), bold, Span.Style.CODE, ""));
+            } else if (mark.group("url") != null) {
+                spans.add(new Span(mark.group("label"), bold, Span.Style.LINK, mark.group("url")));
+            } else {
+                spans.add(new Span(mark.group("italic"), bold, Span.Style.ITALIC, ""));
+            }
+            from = mark.end();
+        }
+        spans.add(new Span(text.substring(from), bold));
+        spans.removeIf(it -> it.text().isEmpty());
         return spans;
     }
 }

@@ -11,17 +11,17 @@ final class OptionRules {
 
     private OptionRules() {}
 
-    static void check(JsonNode component, Consumer<String> refuse) {
+    static void check(JsonNode component, Consumer<SchemaReason> refuse) {
         boolean later = component.path("valuesKey").isString();
         JsonNode values = component.path("values");
         if (later && !values.isMissingNode()) {
-            refuse.accept("has both values and valuesKey");
+            refuse.accept(SchemaReason.of("two-sources"));
         }
         if (later && component.has("defaultValue")) {
-            refuse.accept("a defaultValue with valuesKey is not supported");
+            refuse.accept(SchemaReason.of("dynamic-default"));
         }
         if (!later && (!values.isArray() || values.isEmpty())) {
-            refuse.accept("needs values or a valuesKey");
+            refuse.accept(SchemaReason.of("options"));
         }
         Set<String> seen = new HashSet<>();
         for (JsonNode option : values) {
@@ -29,19 +29,19 @@ final class OptionRules {
         }
     }
 
-    private static void option(JsonNode option, Set<String> seen, Consumer<String> refuse) {
+    private static void option(JsonNode option, Set<String> seen, Consumer<SchemaReason> refuse) {
         String value = option.path("value").asString("");
         if (!option.path("value").isString() || value.isBlank() || value.length() > LONGEST_VALUE) {
-            refuse.accept("an option has no value (a text of 1 to " + LONGEST_VALUE + " characters)");
+            refuse.accept(SchemaReason.of("option-value", LONGEST_VALUE));
         } else if (!seen.add(value)) {
-            refuse.accept("option '" + value + "' is offered twice");
+            refuse.accept(SchemaReason.of("duplicate", value));
         }
         if (option.path("label").asString("").isBlank()) {
-            refuse.accept("option '" + value + "' has no label");
+            refuse.accept(SchemaReason.of("option-label", value));
         }
         for (String attribute : option.propertyNames()) {
             if (!attribute.equals("value") && !attribute.equals("label")) {
-                refuse.accept("attribute '" + attribute + "' of an option is not supported");
+                refuse.accept(SchemaReason.of("attribute", attribute));
             }
         }
     }

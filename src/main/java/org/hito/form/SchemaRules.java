@@ -38,15 +38,16 @@ final class SchemaRules {
         SchemaRules rules = new SchemaRules(file);
         try {
             if (JSON.readTree(json) instanceof ObjectNode form) {
-                rules.form(form);
+                ModelerExtras.normalise(form);
+rules.form(form);
                 if (rules.problems.isEmpty()) {
                     return form;
                 }
             } else {
-                rules.refuse("", "is no JSON object");
+                rules.refuse("",SchemaReason.of("not-object"));
             }
         } catch (JacksonException e) {
-            rules.refuse("", "is no JSON: " + e.getOriginalMessage());
+            rules.refuse("",SchemaReason.of("not-json", e.getOriginalMessage()));
         }
         throw new FormSchemaRefused(rules.problems);
     }
@@ -54,21 +55,19 @@ final class SchemaRules {
     private void form(ObjectNode form) {
         for (String attribute : form.propertyNames()) {
             if (!ComponentAttributes.formAllows(attribute)) {
-                refuse("", "attribute '" + attribute + "' of the form is not supported");
+                refuse("",SchemaReason.of("attribute", attribute));
             }
         }
-        if (!form.path("id").asString("").matches("[a-z][a-z0-9-]{0,60}")) {
-            refuse("", "needs an id in kebab-case");
+        if (!form.path("id").asString("").matches("[A-Za-z][A-Za-z0-9_-]{0,60}")) {
+            refuse("",SchemaReason.of("id"));
         }
-        if (form.path("title").asString("").isBlank()) {
-            refuse("", "needs a title (attribute 'title' beside 'id')");
-        }
-        if (!form.path("executionPlatform").asString("").equals("Camunda Platform")
-                || !form.path("executionPlatformVersion").asString("").matches("7\\.24(\\.\\d+)?")) {
-            refuse("", "needs executionPlatform 'Camunda Platform' and executionPlatformVersion '7.24.0'");
+        
+        if (!form.path("executionPlatform").asString("Camunda Platform").equals("Camunda Platform")
+                || !form.path("executionPlatformVersion").asString("7.24").startsWith("7.")) {
+            refuse("",SchemaReason.of("platform"));
         }
         if (!form.path("components").isArray() || form.path("components").isEmpty()) {
-            refuse("", "needs a list 'components' with at least one component");
+            refuse("",SchemaReason.of("empty"));
             return;
         }
         components(form.path("components"), new Level("", new HashSet<>(), false, false, "", ""), 1);
@@ -83,10 +82,10 @@ final class SchemaRules {
         components.forEach(component -> {
             String name = SchemaEdits.name(component);
             if (!isStep(component)) {
-                refuse(name, "stands beside steps: put it into a group with properties.step");
+                refuse(name,SchemaReason.of("outside-step"));
             } else if (component.has("conditional")
                     || component.path("label").asString("").isBlank()) {
-                refuse(name, "a step needs a label and no condition");
+                refuse(name,SchemaReason.of("step"));
             }
         });
     }
@@ -110,7 +109,7 @@ final class SchemaRules {
             String place = level.place() + "components[" + index++ + "]";
             around = level.around();
             if (!(node instanceof ObjectNode component)) {
-                refuse(place, "is no JSON object");
+                refuse(place,SchemaReason.of("not-object"));
                 continue;
             }
             String typeName = component.path("type").asString("");
@@ -118,9 +117,7 @@ final class SchemaRules {
                     .ifPresentOrElse(
                             type -> component(type, component, place, level, depth),
                             () -> refuse(
-                                    called(component, place, level),
-                                    "component type '" + typeName + "' is not supported; take 'text' for what is read,"
-                                            + " and for what is answered one of " + FieldType.answered()));
+                                    called(component, place, level),SchemaReason.of("type", typeName, FieldType.answered())));
         }
     }
 
@@ -142,43 +139,43 @@ final class SchemaRules {
         String path = name.isEmpty() ? called(component, place, level) : level.prefix() + name;
         boolean keyless = SchemaEdits.key(component).isEmpty();
         if (keyless && type != FieldType.GROUP && type != FieldType.TEXT && type != FieldType.SEPARATOR) {
-            refuse(path, "needs a " + (type == FieldType.LIST ? "path" : "key"));
+            refuse(path,SchemaReason.of("key", type == FieldType.LIST ? "path" : "key"));
         } else if (!name.matches(NAME)) {
-            refuse(path, "its " + (keyless ? "id" : "key or path") + " must match " + NAME);
+            refuse(path,SchemaReason.of("name"));
         }
         ComponentRules rules = new ComponentRules(type, component, reason -> refuse(path, reason));
         rules.check(level.names());
         if (!level.names().add(name)) {
-            refuse(path, "'" + name + "' is used twice on its level");
+            refuse(path,SchemaReason.of("duplicate", name));
         }
         if (isStep(component)
                 && (depth > 1
                         || type != FieldType.GROUP
                         || !"true"
                                 .equals(component.path("properties").path(STEP).asString("")))) {
-            refuse(path, "properties.step is for groups of the form itself, and says \"true\"");
+            refuse(path,SchemaReason.of("step-property"));
         }
         String from = component.path("properties").path(FormField.FROM).asString("");
         if (!from.isEmpty() && !from.matches(level.inList() ? NAME + "|" + ELSEWHERE : ELSEWHERE)) {
-            refuse(path, "properties.from names a form and a field of it: formulate-hypothesis.evidence");
+            refuse(path,SchemaReason.of("from"));
         }
         if (component.path("properties").has(FormField.FOLDED)) {
             folded(type, component, path);
         }
         if (type == FieldType.LIST && level.inList()) {
-            refuse(path, "a list inside a list is not supported");
+            refuse(path,SchemaReason.of("nested-list"));
         }
         if (level.inList() && !level.fixedRows() && component.path("readonly").asBoolean(false)) {
-            refuse(path, "a read-only field in rows that people add and remove has no value to show");
+            refuse(path,SchemaReason.of("readonly-row"));
         }
         if (!type.isContainer()) {
             return;
         }
         if (!component.path("components").isArray()
                 || component.path("components").isEmpty()) {
-            refuse(path, "needs components");
+            refuse(path,SchemaReason.of("empty"));
         } else if (depth == DEEPEST) {
-            refuse(path, "is nested deeper than " + DEEPEST + " levels");
+            refuse(path,SchemaReason.of("depth", DEEPEST));
         } else {
             components(component.path("components"), inside(type, component, path, place, level), depth + 1);
         }
@@ -193,9 +190,9 @@ final class SchemaRules {
                                 .path(FormField.FOLDED)
                                 .asString(""))
                 || component.path("label").asString("").isBlank()) {
-            refuse(path, "properties.folded is for groups and lists with a label, and says \"true\"");
+            refuse(path,SchemaReason.of("folded"));
         } else if (type == FieldType.LIST ? isRequired(component) : asks(component)) {
-            refuse(path, "is folded away and asks for something that is required");
+            refuse(path,SchemaReason.of("folded-required"));
         }
     }
 
@@ -212,7 +209,7 @@ final class SchemaRules {
     private static Level inside(FieldType type, JsonNode component, String path, String place, Level level) {
         boolean list = type == FieldType.LIST;
         String label = component.path("label").asString("");
-        String around = " (in the " + (list ? "list" : "group") + " '" + (label.isEmpty() ? path : label) + "')";
+        String around = label.isEmpty() ? path : label;
         if (SchemaEdits.key(component).isEmpty()) {
             return new Level(level.prefix(), level.names(), level.inList(), level.fixedRows(), place + ".", around);
         }
@@ -225,7 +222,7 @@ final class SchemaRules {
                 around);
     }
 
-    private void refuse(String field, String reason) {
-        problems.add(new SchemaProblem(file, field, reason + around));
+    private void refuse(String field, SchemaReason reason) {
+        problems.add(new SchemaProblem(file, field, around.isEmpty() ? reason : SchemaReason.of("inside", reason, around)));
     }
 }

@@ -37,4 +37,16 @@ class MarkdownTest {
                         .map(line -> List.of(new Span(line, false)))
                         .toList());
     }
+
+    @Test
+    void italicsCodeAndLinksAreUnderstood() {
+        assertThat(Markdown.blocks("_Lea_ `a_b` **[la guía](https://example.org/a_b_c)** x_y_z 2 * 3 * 4 [no](javascript:x)").get(0).lines().get(0))
+                .containsExactly(
+                        new Span("Lea", false, Span.Style.ITALIC, ""),
+                        new Span(" ", false),
+                        new Span("a_b", false, Span.Style.CODE, ""),
+                        new Span(" ", false),
+                        new Span("la guía", true, Span.Style.LINK, "https://example.org/a_b_c"),
+                        new Span(" x_y_z 2 * 3 * 4 [no](javascript:x)", false));
+    }
 }

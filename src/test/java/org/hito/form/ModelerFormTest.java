@@ -45,4 +45,26 @@ class ModelerFormTest {
                         List.of(List.of(new Markdown.Span("Text", true))),
                         List.of(List.of(new Markdown.Span("Dos líneas", false))));
     }
+
+    @Test
+    void harmlessExtrasAreTolerated() {
+        FormSchema form = FormSchema.read("forms/creation/Form_Review.form", """
+                {"id":"Form_Review","type":"default","versionTag":"2","executionPlatform":"Camunda Platform",
+                 "executionPlatformVersion":"7.19.0","components":[
+                  {"type":"text","label":"Text view","text":"Hola"},
+                  {"type":"spacer","height":60},
+                  {"type":"group","id":"empty","components":[]},
+                  {"type":"textfield","key":"shown","label":"Antes","disabled":true},
+                  {"type":"textfield","key":"code","label":"","disabled":false,"conditional":{},
+                   "validate":{"maxLength":"3","pattern":"^[a-z]+$"}},
+                  {"type":"number","key":"share","label":"Parte","serializeToString":false,"validate":{"max":"0.5"}},
+                  {"type":"button","action":"submit","key":"send","label":"Enviar"}]}
+                """);
+
+        assertThat(form.fields()).extracting(FormField::label).containsExactly("", "Antes", "code", "Parte");
+        assertThat(form.fields()).extracting(FormField::readonly).containsExactly(false, true, false, false);
+        assertThat(errors(complete(form, "{'code':'abc','share':0.5}"))).isEmpty();
+        assertThat(errors(complete(form, "{'code':'abcd','share':0.6}"))).hasSize(2);
+        assertThat(errors(complete(form, "{'code':'A'}"))).containsExactly("code pattern");
+    }
 }

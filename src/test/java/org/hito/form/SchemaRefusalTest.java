@@ -18,16 +18,13 @@ class SchemaRefusalTest {
     static Stream<Arguments> outside() {
         return Stream.of(
                 refused("{'type':'html','key':'a','label':'A'}", "a", "component type 'html' is not supported"),
-                refused("{'type':'button','key':'a','label':'A'}", "a", "component type 'button'"),
                 refused("{'type':'table','key':'a','label':'A'}", "a", "component type 'table'"),
-                refused("'text'", "components[0]", "is no JSON object"),
-                refused("{'type':'textfield','key':'a'}", "a", "needs a label"),
-                refused("{'type':'textfield','label':'A'}", "components[0] 'A'", "needs a key"),
-                refused("{'type':'textfield','key':'a.b','label':'A'}", "a.b", "must match"),
-                refused("{'type':'textfield','key':'_a','label':'A'}", "_a", "must match"),
+                refused("'text'", "components[0]", "is not a JSON object"),
+                refused("{'type':'textfield','label':'A'}", "components[0] 'A'", "Enter 'key'"),
+                refused("{'type':'textfield','key':'a.b','label':'A'}", "a.b", "must start with a letter"),
+                refused("{'type':'textfield','key':'_a','label':'A'}", "_a", "must start with a letter"),
                 refused("{'type':'textfield','key':'a','label':'=b'}", "a", "'label' must be plain"),
                 refused("{'type':'textfield','key':'a','label':'A','description':'{{b}}'}", "a", "'description'"),
-                refused("{'type':'textfield','key':'a','label':'A','disabled':true}", "a", "'disabled'"),
                 refused("{'type':'textfield','key':'a','label':'A','readonly':'=b'}", "a", "'readonly' must be"),
                 refused("{'type':'textfield','key':'a','label':'A','script':'x'}", "a", "attribute 'script'"),
                 refused("{'type':'textfield','key':'a','label':'A','validate':{'min':1}}", "a", "validate.min"),
@@ -47,7 +44,7 @@ class SchemaRefusalTest {
                         "{'type':'textarea','key':'a','label':'A','validate':{'maxLength':1000000}}",
                         "a",
                         "validate.maxLength must be a whole number from 1 to"),
-                refused("{'type':'number','key':'a','label':'A','validate':{'min':'1'}}", "a", "must be a number"),
+                refused("{'type':'number','key':'a','label':'A','validate':{'min':'uno'}}", "a", "must be a number"),
                 refused("{'type':'number','key':'a','label':'A','decimalDigits':9}", "a", "decimalDigits must be"),
                 refused("{'type':'number','key':'a','label':'A','serializeToString':true}", "a", "serializeToString"),
                 refused("{'type':'datetime','key':'a','label':'A','subtype':'datetime'}", "a", "only dates"),
@@ -57,29 +54,28 @@ class SchemaRefusalTest {
                 refused(
                         "{'type':'textfield','key':'a','label':'A','properties':{'from':'b'}}",
                         "a",
-                        "properties.from names a form"),
+                        "name a form and a field"),
                 refused(
                         "{'type':'group','id':'g','label':'G','properties':{'folded':'true'},'components':["
                                 + "{'type':'textfield','key':'a','label':'A','validate':{'required':true}}]}",
                         "g",
-                        "is folded away and asks for something"),
+                        "cannot have required fields"),
                 refused(
                         "{'type':'textfield','key':'a','label':'A','properties':{'step':'true'}}",
                         "a",
                         "properties.step"),
                 refused(step("'label':'G','properties':{'step':'yes'}"), "g", "properties.step"),
-                refused(step("'properties':{'step':'true'}"), "g", "a step needs a label"),
+                refused(step("'properties':{'step':'true'}"), "g", "A step needs a label"),
                 refused(
                         step("'label':'G','properties':{'step':'true'}")
                                 + ",{'type':'textfield','key':'b','label':'B'}",
                         "b",
-                        "stands beside steps"),
-                refused("{'type':'text','id':'t'}", "t", "needs a text"),
-                refused("{'type':'text','id':'t','text':'[a](b)'}", "t", "paragraphs, **bold** and lists"),
-                refused("{'type':'text','id':'t','text':'[a](http://b)'}", "t", "paragraphs, **bold** and lists"),
-                refused("{'type':'text','id':'t','text':'a <b>b</b>'}", "t", "paragraphs, **bold** and lists"),
+                        "The form has steps"),
+                refused("{'type':'text','id':'t'}", "t", "Enter a text"),
+                refused("{'type':'text','id':'t','text':'[a](b)'}", "t", "Use only paragraphs"),
+                refused("{'type':'text','id':'t','text':'a <b>b</b>'}", "t", "Use only paragraphs"),
                 refused("{'type':'text','id':'t','text':'=a'}", "t", "'text' must be plain"),
-                refused("{'type':'separator'}", "components[0]", "its id must match"));
+                refused("{'type':'separator','id':'1'}", "1", "must start with a letter"));
     }
 
     private static String step(String attributes) {
@@ -88,10 +84,10 @@ class SchemaRefusalTest {
 
     static Stream<Arguments> choices() {
         return Stream.of(
-                refused("{'type':'select','key':'a','label':'A'}", "a", "needs values or a valuesKey"),
-                refused("{'type':'radio','key':'a','label':'A','values':[]}", "a", "needs values or a valuesKey"),
+                refused("{'type':'select','key':'a','label':'A'}", "a", "Add at least one option"),
+                refused("{'type':'radio','key':'a','label':'A','values':[]}", "a", "Add at least one option"),
                 refused("{'type':'checklist','key':'a','label':'A','valuesExpression':'=b'}", "a", "valuesExpression"),
-                refused("{'type':'taglist','key':'a','label':'A','values':'x'}", "a", "needs values"),
+                refused("{'type':'taglist','key':'a','label':'A','values':'x'}", "a", "Add at least one option"),
                 refused("{'type':'select','key':'a','label':'A','valuesKey':'k'," + YES + "}", "a", "both values and"),
                 refused("{'type':'select','key':'a','label':'A','values':[{'label':'B'}]}", "a", "has no value"),
                 refused("{'type':'select','key':'a','label':'A','values':[{'value':1,'label':'B'}]}", "a", "no value"),
@@ -101,7 +97,7 @@ class SchemaRefusalTest {
                         "{'type':'select','key':'a','label':'A','values':"
                                 + "[{'value':'B','label':'B'},{'value':'B','label':'C'}]}",
                         "a",
-                        "option 'B' is offered twice"),
+                        "'B' is used twice"),
                 refused("{'type':'select','key':'a','label':'A','defaultValue':'NO'," + YES + "}", "a", "defaultValue"),
                 refused("{'type':'number','key':'a','label':'A','defaultValue':'x'}", "a", "defaultValue"),
                 refused("{'type':'datetime','key':'a','label':'A','defaultValue':'hoy'}", "a", "defaultValue"));
@@ -112,17 +108,16 @@ class SchemaRefusalTest {
                 refused(pattern("([a-z", "'example':'a'"), "a", "not supported by RE2"),
                 refused(pattern("(a)\\\\1", "'example':'aa'"), "a", "not supported by RE2"),
                 refused(pattern("(?=a)a", "'example':'a'"), "a", "not supported by RE2"),
-                refused(pattern("^[a-z]+$", ""), "a", "needs properties.example"),
-                refused(pattern("^[a-z]+$", "'example':'A1'"), "a", "example is refused"),
-                refused(pattern("", "'example':'A1'"), "a", "must be a text"));
+                refused(pattern("^[a-z]+$", "'example':'A1'"), "a", "example breaks the rules"),
+                refused("{'type':'textfield','key':'a','label':'A','validate':{'pattern':[]}}", "a", "must be a text"));
     }
 
     static Stream<Arguments> conditions() {
         return Stream.of(
-                refused(hiding("=b ="), "c", "is no FEEL"),
+                refused(hiding("=b ="), "c", "is not valid FEEL"),
                 refused(hiding("b = 1"), "c", "starts with '='"),
-                refused(hiding("=d = 1"), "c", "reads 'd', which is no earlier field"),
-                refused(hiding("=c = 1"), "c", "reads 'c', which is no earlier field"),
+                refused(hiding("=d = 1"), "c", "reads 'd'. Use an earlier field"),
+                refused(hiding("=c = 1"), "c", "reads 'c'. Use an earlier field"),
                 refused(hiding("=b.x = 1"), "c", "another level"),
                 refused(hiding("=now() = b"), "c", "calls now()"),
                 refused(hiding("=some x in b satisfies x = 1"), "c", "uses SomeItem"),
@@ -151,23 +146,22 @@ class SchemaRefusalTest {
                 refused(
                         "{'type':'dynamiclist','label':'L','components':[" + name + "]}",
                         "components[0] 'L'",
-                        "a path"),
+                        "Enter 'path'"),
                 refused(
                         name
                                 + ",{'type':'group','id':'g','label':'Datos','components':[{'type':'html','id':'Field_h1'}]}",
                         "Field_h1",
-                        "component type 'html' is not supported; take 'text' for what is read"),
+                        "component type 'html' is not supported. Use 'text' to show a text"),
                 refused(
                         name + ",{'type':'group','id':'g','label':'Datos','components':[{'type':'html'}]}",
                         "components[1].components[0]",
-                        "(in the group 'Datos')"),
-                refused("{'type':'dynamiclist','path':'l','label':'L'}", "l", "needs components"),
-                refused("{'type':'group','path':'g','label':'G','components':[]}", "g", "needs components"),
+                        "It is in 'Datos'"),
+                refused("{'type':'dynamiclist','path':'l','label':'L'}", "l", "at least one component"),
                 refused(
                         "{'type':'dynamiclist','path':'l','label':'L','components':[{'type':'dynamiclist','path':'m',"
                                 + "'label':'M','components':[" + name + "]}]}",
                         "l.m",
-                        "a list inside a list"),
+                        "cannot contain another list"),
                 refused(
                         "{'type':'dynamiclist','path':'l','label':'L','defaultRepetitions':0,"
                                 + "'validate':{'required':true},'components':[" + name + "]}",
@@ -182,7 +176,7 @@ class SchemaRefusalTest {
                         "{'type':'dynamiclist','path':'l','label':'L','allowAddRemove':true,'components':"
                                 + "[{'type':'textfield','key':'a','label':'A','readonly':true}]}",
                         "l.a",
-                        "read-only field in rows"),
+                        "would be empty in new rows"),
                 refused(
                         name + ",{'type':'dynamiclist','path':'l','label':'L','components':[{'type':'textfield',"
                                 + "'key':'a','label':'A','conditional':{'hide':'=name=null'}}]}",
@@ -196,7 +190,7 @@ class SchemaRefusalTest {
         assertThat(problems(TestForms.formJson(components))).anySatisfy(problem -> {
             assertThat(problem.file()).isEqualTo("forms/creation/sample.form");
             assertThat(problem.field()).isEqualTo(field);
-            assertThat(problem.reason()).contains(reason);
+            assertThat(problem.reason().replaceAll("[“”]", "'")).contains(reason);
         });
     }
 
@@ -206,12 +200,10 @@ class SchemaRefusalTest {
             quoteCharacter = '`',
             textBlock =
                     """
-            'title':'Muestra',                   |                                   | needs a title
-            'Camunda Platform'                   | 'Camunda Cloud'                   | executionPlatform
-            '7.24.0'                             | '8.6.0'                           | executionPlatformVersion
-            'id':'sample'                        | 'id':'Sample Form'                | kebab-case
-            'type':'default'                     | 'type':'default','versionTag':'1' | attribute 'versionTag'
-            'type':'default'                     | 'type':'default','type':'default' | is no JSON: Duplicate
+            'Camunda Platform'                   | 'Camunda Cloud'                   | Camunda 7
+            '7.24.0'                             | '8.6.0'                           | Camunda 7
+            'id':'sample'                        | 'id':'Sample Form'                | letters, digits and hyphens
+            'type':'default'                     | 'type':'default','type':'default' | Duplicate
             'components':                        | 'components':[],'exporter':       | at least one component
             """)
     void refusesTheFormItself(String from, String to, String reason) {
@@ -220,27 +212,27 @@ class SchemaRefusalTest {
 
         assertThat(problems(form)).anySatisfy(problem -> {
             assertThat(problem.field()).isEmpty();
-            assertThat(problem.reason()).contains(reason);
+            assertThat(problem.reason().replaceAll("[“”]", "'")).contains(reason);
         });
     }
 
     @Test
     void refusesWhatIsNoJsonObject() {
         assertThat(problems("[]")).singleElement().satisfies(p -> assertThat(p.reason())
-                .isEqualTo("is no JSON object"));
+                .contains("is not a JSON object"));
         assertThat(problems("{")).singleElement().satisfies(p -> assertThat(p.reason())
-                .startsWith("is no JSON"));
+                .contains("is not valid JSON"));
         assertThat(problems("")).hasSize(1);
     }
 
     @Test
     void namesEverythingAtOnce() {
         String form = TestForms.formJson(
-                "{'type':'html','key':'a'}", "{'type':'select','key':'b','label':'B'}", "{'type':'number','key':'c'}");
+                "{'type':'html','key':'a'}", "{'type':'select','key':'b','label':'B'}", "{'type':'number','key':'c','increment':0}");
 
         assertThat(problems(form)).extracting(SchemaProblem::field).containsExactly("a", "b", "c");
         assertThat(catchThrowableOfType(FormSchemaRefused.class, () -> FormSchema.read("x.form", form)))
-                .hasMessageContaining("x.form: b: needs values or a valuesKey");
+                .hasMessageContaining("x.form: b: Add at least one option");
     }
 
     private static List<SchemaProblem> problems(String json) {

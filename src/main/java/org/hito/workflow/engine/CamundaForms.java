@@ -1,5 +1,6 @@
 package org.hito.workflow.engine;
 
+import org.camunda.bpm.model.bpmn.instance.UserTask;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -55,6 +56,9 @@ class CamundaForms implements DeployedForms {
         String resource = definition.getResourceName();
         try (InputStream content = repository.getResourceAsStream(deployment, resource)) {
             FormSchema schema = FormSchema.read(resource, new String(content.readAllBytes(), StandardCharsets.UTF_8));
+            if (schema.title().isBlank()) {
+                schema = schema.titled(taskName(deployment, formId));
+            }
             String[] path = resource.split("/");
             return new DeployedForm(schema, deployment, path[path.length - 2], definition.getVersion());
         } catch (IOException e) {
@@ -69,5 +73,15 @@ class CamundaForms implements DeployedForms {
             throw new NotFound("problem.form-not-found");
         }
         return found;
+    }
+
+    /** Camunda Modeler saves no title, so such a form is named after its task. */
+    private String taskName(String deployment, String formId) {
+        return repository.createProcessDefinitionQuery().deploymentId(deployment).list().stream()
+                .flatMap(it -> repository.getBpmnModelInstance(it.getId()).getModelElementsByType(UserTask.class).stream())
+                .filter(it -> formId.equals(it.getCamundaFormRef()) && it.getName() != null)
+                .map(UserTask::getName)
+                .findFirst()
+                .orElse(formId);
     }
 }

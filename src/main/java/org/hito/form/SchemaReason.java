@@ -1,0 +1,34 @@
+package org.hito.form;
+
+import java.util.List;
+import java.util.Locale;
+import org.springframework.context.MessageSourceResolvable;
+import org.springframework.context.support.ResourceBundleMessageSource;
+
+/** Why a form cannot be used, as a message of {@link #BUNDLE}. */
+public record SchemaReason(String key, List<Object> arguments) implements MessageSourceResolvable {
+
+    public static final String BUNDLE = "i18n/form-check";
+
+    static SchemaReason of(String key, Object... arguments) {
+        return new SchemaReason(key, List.of(arguments));
+    }
+
+    @Override
+    public String[] getCodes() {
+        return new String[] {"form-check." + key};
+    }
+
+    @Override
+    public Object[] getArguments() {
+        return arguments.toArray();
+    }
+
+    /** For logs and exceptions. */
+    String english() {
+        ResourceBundleMessageSource messages = new ResourceBundleMessageSource();
+        messages.setBasename(BUNDLE);
+        messages.setDefaultEncoding("UTF-8");
+        return messages.getMessage(this, Locale.ENGLISH);
+    }
+}
