@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** English words of a region: what it gives, and nothing where its Spanish differs from that of Hito and it gives none. */
-final class EnglishOfRegion {
+public final class EnglishOfRegion {
 
     private final Map<String, String> spanish = new HashMap<>();
 
@@ -36,7 +36,7 @@ final class EnglishOfRegion {
     }
 
     /** Texts by key; an empty one says that there is none, and people read the Spanish one. */
-    static Map<String, String> texts(SortedMap<String, byte[]> standard, SortedMap<String, byte[]> region) {
+    public static Map<String, String> texts(SortedMap<String, byte[]> standard, SortedMap<String, byte[]> region) {
         Map<String, String> before = new EnglishOfRegion(standard).spanish;
         Map<String, String> texts = new HashMap<>();
         new EnglishOfRegion(region).spanish.forEach((key, text) -> {
@@ -49,7 +49,7 @@ final class EnglishOfRegion {
     }
 
     /** The Spanish texts of models and forms, by key. */
-    static Map<String, String> spanish(SortedMap<String, byte[]> files) {
+    public static Map<String, String> spanish(SortedMap<String, byte[]> files) {
         return new EnglishOfRegion(files).spanish;
     }
 
@@ -70,7 +70,10 @@ final class EnglishOfRegion {
 
     /** English that no text of the region asks for is a mistyped key. */
     static void check(SortedMap<String, byte[]> region, List<ModelFault> faults) {
-        Map<String, String> known = new EnglishOfRegion(region).spanish;
+        if (given(region).isEmpty()) {
+ return;
+ }
+ Map<String, String> known = new EnglishOfRegion(region).spanish;
         given(region).keySet().stream()
                 .filter(it -> !known.containsKey(it))
                 .sorted()

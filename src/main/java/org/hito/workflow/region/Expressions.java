@@ -1,5 +1,7 @@
 package org.hito.workflow.region;
 
+import java.util.stream.Stream;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -61,14 +63,37 @@ final class Expressions {
         return symbols.matches("[vc]");
     }
 
+    /** The variables that the expressions in a text read. Calls of Hito's beans read none. */
+    static Set<String> variablesIn(String text) {
+        return EMBEDDED.matcher(text).results()
+                .map(it -> TOKEN.matcher(it.group()).results().map(MatchResult::group).toList())
+                .filter(it -> !it.contains("."))
+                .flatMap(List::stream)
+                .filter(it -> it.matches("\\w+") && operator(it).isEmpty() && !CONSTANT.matcher(it).matches())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The constants of a condition, without quotes. */
+    static Stream<String> constantsIn(String condition) {
+        return TOKEN.matcher(condition).results().map(MatchResult::group)
+                .filter(CONSTANT.asMatchPredicate())
+                .map(it -> it.replaceAll("^['\"]|['\"]$", ""));
+    }
+
     private String symbol(String token) {
+        if (!operator(token).isEmpty()) {
+            return operator(token);
+        }
+        return CONSTANT.matcher(token).matches() || variables.contains(token) || BUILT_IN.contains(token) ? "v" : "?";
+    }
+
+    private static String operator(String token) {
         return switch (token) {
             case "==", "!=", "<", ">", "<=", ">=", "eq", "ne", "lt", "gt", "le", "ge" -> "=";
             case "&&", "||", "and", "or" -> "&";
             case "!", "not" -> "!";
             case "(", ")" -> token;
-            default ->
-                CONSTANT.matcher(token).matches() || variables.contains(token) || BUILT_IN.contains(token) ? "v" : "?";
+            default -> "";
         };
     }
 

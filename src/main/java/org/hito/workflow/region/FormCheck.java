@@ -1,5 +1,8 @@
 package org.hito.workflow.region;
 
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.JsonNode;
+import org.springframework.util.StringUtils;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -46,14 +49,27 @@ final class FormCheck {
         try {
             form = FormSchema.read(file, new String(content, StandardCharsets.UTF_8));
         } catch (FormSchemaRefused refused) {
-            refused.problems().forEach(it -> faults.add(ModelFault.error(file, it.field(), "form", it.reason())));
+            refused.problems().forEach(it -> faults.add(ModelFault.error(file, it.field(), "form", it.cause())));
             return;
         }
         if (!file.endsWith("/" + form.id() + ".form")) {
             faults.add(ModelFault.error(file, "", "form-id", form.id()));
         }
+        unfilledChoices(file, form, standard);
         if (standard != null) {
             replaces(file, form, FormSchema.read(file, new String(standard, StandardCharsets.UTF_8)));
+        }
+    }
+
+    /** Only Hito's own forms have code that fills a list of options. An empty optional list did no harm in earlier releases. */
+    private void unfilledChoices(String file, FormSchema form, byte @Nullable [] standard) {
+        List<JsonNode> filled = standard == null ? List.of() : JsonMapper.shared().readTree(standard).findValues("valuesKey");
+        for (JsonNode choice : form.json().findParents("valuesKey")) {
+            if (!filled.contains(choice.path("valuesKey"))) {
+                String key = choice.path("key").asString("");
+                faults.add(choice.path("validate").path("required").asBoolean(false)
+                        ? ModelFault.error(file, key, "options-unfilled") : ModelFault.warning(file, key, "options-unfilled"));
+            }
         }
     }
 
@@ -87,7 +103,7 @@ final class FormCheck {
 
     private static String record(String form) {
         return Arrays.stream(form.split("-"))
-                        .map(it -> Character.toUpperCase(it.charAt(0)) + it.substring(1))
+                        .map(StringUtils::capitalize)
                         .collect(Collectors.joining())
                 + "Form";
     }

@@ -19,10 +19,10 @@ final class MethodCheck {
 
     static final String LIFE = "initiative-lifecycle";
     static final String PHASE = "phase-";
-    private static final String COUNCIL = "council-approval";
+    static final String COUNCIL = "council-approval";
     private static final String OPERATION = "ServiceTask_BeginOperation";
     private static final String SUBMISSION = "UserTask_SubmitMilestone";
-    private static final String FUNDING = "UserTask_SecureResources";
+    static final String FUNDING = "UserTask_SecureResources";
     private static final String FUNDED = "phase-structuring";
     private static final String AGAIN = "round";
 
@@ -61,6 +61,8 @@ final class MethodCheck {
             faults.add(ModelFault.error(file, "", "four-phases", LIFE));
         } else if (!model.getModelElementsByType(UserTask.class).isEmpty()) {
             faults.add(ModelFault.error(file, "", "own-process"));
+        } else if (!model.getModelElementsByType(CallActivity.class).isEmpty()) {
+            faults.add(ModelFault.warning(file, "", "own-process-calls"));
         }
     }
 
@@ -73,13 +75,7 @@ final class MethodCheck {
                             it -> isPhase(it) && !it.equals(phase) || it.getId().equals(OPERATION))) {
                 refuse(phase, "council-gate", COUNCIL);
             }
-            boolean returns = graph.reached(after(phase), it -> false, it -> true).stream()
-                    .flatMap(it -> it.getOutgoing().stream())
-                    .anyMatch(it -> Graph.condition(it).contains("'RETURNED'")
-                            && it.getTarget().equals(phase));
-            if (!returns) {
-                refuse(phase, "returned-phase", "${resolution == 'RETURNED'}");
-            }
+            
         }
         Predicate<FlowNode> funding = it -> calls(it, FUNDED);
         graph.reached(graph.start(), funding).stream()

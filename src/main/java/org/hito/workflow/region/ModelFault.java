@@ -1,5 +1,6 @@
 package org.hito.workflow.region;
 
+import org.hito.form.SchemaReason;
 import java.util.List;
 import java.util.Locale;
 import org.springframework.context.MessageSource;
@@ -46,7 +47,11 @@ public record ModelFault(String file, String element, Severity severity, String 
         return severity != Severity.NOTICE;
     }
 
-    /** What is wrong and how to fix it. */
+    ModelFault asWarning() {
+ return new ModelFault(file, element, Severity.WARNING, key, arguments);
+ }
+
+ /** What is wrong and how to fix it. */
     public String message(Locale locale) {
         return MESSAGES.getMessage("model-check." + key, arguments.toArray(), locale);
     }
@@ -58,7 +63,7 @@ public record ModelFault(String file, String element, Severity severity, String 
 
     private static MessageSource messages() {
         ResourceBundleMessageSource source = new ResourceBundleMessageSource();
-        source.setBasenames("i18n/model-check", "i18n/model-check-logic", "i18n/model-check-steps", "i18n/model-check-method", "i18n/model-check-files");
+        source.setBasenames(SchemaReason.BUNDLE, "i18n/model-check", "i18n/model-check-logic", "i18n/model-check-steps", "i18n/model-check-method", "i18n/model-check-files");
         source.setDefaultEncoding("UTF-8");
         source.setFallbackToSystemLocale(false);
         return source;

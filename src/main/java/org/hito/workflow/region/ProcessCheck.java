@@ -1,5 +1,6 @@
 package org.hito.workflow.region;
 
+import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.Set;
@@ -59,7 +60,7 @@ final class ProcessCheck {
         model.getModelElementsByType(UserTask.class).forEach(this::userTask);
         model.getModelElementsByType(ServiceTask.class).forEach(this::serviceTask);
         model.getModelElementsByType(CallActivity.class).forEach(this::call);
-        model.getModelElementsByType(ExclusiveGateway.class).forEach(this::gateway);
+        
         model.getModelElementsByType(FlowNode.class).forEach(this::way);
         AssignmentCheck.check(file, model, faults);
         TimerCheck.check(file, model, words, faults);
@@ -78,6 +79,10 @@ final class ProcessCheck {
         if (all.size() != 1 || !id.equals(all.get(0).getId())) {
             refuse(null, "process-id", id);
             return;
+        }
+        List<StartEvent> starts = List.copyOf(all.get(0).getChildElementsByType(StartEvent.class));
+        if (starts.size() != 1 || !starts.get(0).getEventDefinitions().isEmpty()) {
+            refuse(all.get(0), "start");
         }
         if (!all.get(0).isExecutable()) {
             refuse(all.get(0), "executable");
@@ -130,20 +135,7 @@ final class ProcessCheck {
         }
     }
 
-    private void gateway(ExclusiveGateway gateway) {
-        if (gateway.getOutgoing().size() < 2) {
-            return;
-        }
-        for (SequenceFlow flow : gateway.getOutgoing()) {
-            String condition = Graph.condition(flow);
-            boolean usual = flow.equals(gateway.getDefault());
-            if (usual != condition.isEmpty()) {
-                refuse(
-                        gateway,
-                        "gateway-flows", flow.getId());
-        }
-        }
-    }
+    
 
     private void way(FlowNode node) {
         boolean ends =

@@ -46,47 +46,6 @@ public final class RegionModels {
 
     /** All that is wrong, at once. */
     public List<ModelFault> faults() {
-        List<ModelFault> faults = new ArrayList<>();
-        SortedMap<String, byte[]> all = together();
-        ReleasedModels released = ReleasedModels.load();
-        Vocabulary words = Vocabulary.of(standard).plus(released.vocabulary());
-        FormCheck forms = new FormCheck(released, faults);
-        LogicCheck logic = new LogicCheck(standard, all, words, faults);
-        region.forEach((file, content) -> {
-            if (file.endsWith(".form")) {
-                forms.check(file, content, standard.get(file));
-            } else if (file.endsWith(".dmn")) {
-                DecisionCheck.check(file, content, standard.get(file), faults);
-            } else if (file.endsWith(".bpmn")) {
-                BpmnModelInstance model = ProcessCheck.read(file, content, faults);
-                if (model != null) {
-                    OwnVariables own = OwnVariables.of(file, model, all, words.variables());
-                    new ProcessCheck(file, words, it -> there(all, it), faults).check(model, own);
-                    logic.check(file, model, own);
-                    AssignmentCheck.checkFixedSteps(file, model, standard.get(file), faults);
-                    MethodCheck.check(file, model, faults);
-                    if (!there(standard, file.substring(file.lastIndexOf('/')))) {
-                        MethodCheck.checkAdded(file, model, faults);
-                    }
-                }
-            }
-            if (standard.keySet().stream().noneMatch(it -> it.startsWith(folder(file))) && !file.startsWith("i18n/")) {
-                faults.add(ModelFault.error(file, "", "folder-unknown"));
-            }
-        });
-        logic.checkTablesAreUsed();
-        if (faults.stream().allMatch(ModelFault::warning)) {
-            EnglishOfRegion.check(region, faults);
-        }
-        return faults;
-    }
-
-    private static String folder(String file) {
-        return file.substring(0, file.lastIndexOf('/') + 1);
-    }
-
-    /** @param name a file, or its end from a slash on */
-    private static boolean there(SortedMap<String, byte[]> all, String name) {
-        return name.startsWith("/") ? all.keySet().stream().anyMatch(it -> it.endsWith(name)) : all.containsKey(name);
+        return new ReleaseCheck(standard, together()).faults(region);
     }
 }

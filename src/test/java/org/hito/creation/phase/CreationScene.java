@@ -195,7 +195,7 @@ public class CreationScene {
         work(stage, task, change);
     }
 
-    private String work(Stage stage, MyTasks.TaskView task, Consumer<ObjectNode> change) {
+    public String work(Stage stage, MyTasks.TaskView task, Consumer<ObjectNode> change) {
         as(stage.director(), () -> {
             TaskForms.Handed handed = handle.form(task.id());
             ObjectNode data = stage.client().answer(handed.schema(), handed.data());

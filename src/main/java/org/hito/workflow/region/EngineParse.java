@@ -1,0 +1,46 @@
+package org.hito.workflow.region;
+
+import java.io.ByteArrayInputStream;
+import java.util.List;
+import java.util.Objects;
+import org.camunda.bpm.engine.ParseException;
+import org.camunda.bpm.engine.impl.bpmn.parser.BpmnParser;
+import org.camunda.bpm.engine.impl.cfg.DefaultBpmnParseFactory;
+import org.camunda.bpm.engine.impl.cfg.StandaloneProcessEngineConfiguration;
+import org.camunda.bpm.engine.impl.context.Context;
+import org.camunda.bpm.engine.impl.el.JuelExpressionManager;
+import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
+
+/** Runs the engine's parser without an engine, so that an accepted model can be deployed. */
+final class EngineParse extends StandaloneProcessEngineConfiguration {
+
+    private EngineParse() {
+        setExpressionManager(new JuelExpressionManager());
+        setEnforceHistoryTimeToLive(true);
+        initFormTypes();
+        initFormFieldValidators();
+    }
+
+    static List<ModelFault> faults(String file, byte[] content) {
+        EngineParse settings = new EngineParse();
+        Context.setProcessEngineConfiguration(settings);
+        try {
+            new BpmnParser(settings.getExpressionManager(), new DefaultBpmnParseFactory())
+                    .createParse()
+                    .sourceInputStream(new ByteArrayInputStream(content))
+                    .deployment(new DeploymentEntity())
+                    .name(file)
+                    .execute();
+            return List.of();
+        } catch (ParseException rejected) {
+            return rejected.getResorceReports().stream()
+                    .flatMap(it -> it.getErrors().stream())
+                    .map(it -> ModelFault.error(file, Objects.toString(it.getMainElementId(), ""), "engine", it.getMessage()))
+                    .toList();
+        } catch (RuntimeException rejected) {
+            return List.of(ModelFault.error(file, "", "engine", String.valueOf(rejected.getMessage())));
+        } finally {
+            Context.removeProcessEngineConfiguration();
+        }
+    }
+}

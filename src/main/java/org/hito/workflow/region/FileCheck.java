@@ -1,0 +1,34 @@
+package org.hito.workflow.region;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.springframework.util.StringUtils;
+
+/** Checks that each of a chamber's new files has a unique name and that a process uses it. */
+final class FileCheck {
+
+    private FileCheck() {}
+
+    static void check(Map<String, byte[]> shipped, Map<String, byte[]> all, List<ModelFault> faults) {
+        String models = all.entrySet().stream()
+                .filter(it -> it.getKey().endsWith(".bpmn"))
+                .map(it -> new String(it.getValue(), StandardCharsets.UTF_8).replace('\'', '"'))
+                .collect(Collectors.joining());
+        for (String file : all.keySet()) {
+            if (shipped.containsKey(file) || faults.stream().anyMatch(it -> it.file().equals(file))) {
+                continue;
+            }
+            String name = file.substring(file.lastIndexOf('/') + 1);
+            String reference = "=\"" + StringUtils.stripFilenameExtension(name) + "\"";
+            List<String> twins = all.keySet().stream().filter(it -> it.endsWith("/" + name) && !it.equals(file)).toList();
+            if (!twins.isEmpty()) {
+                faults.add(ModelFault.error(file, "", "name-taken", twins.get(0)));
+            } else if (name.endsWith(".form") && !models.contains("formRef" + reference)
+                    || name.endsWith(".bpmn") && !models.contains("calledElement" + reference)) {
+                faults.add(ModelFault.notice(file, "", "file-unused"));
+            }
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package org.hito.workflow.region;
+
+import java.io.ByteArrayInputStream;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.Bpmn;
+import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.instance.EventBasedGateway;
+import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
+import org.hito.workflow.region.FlowIndex.Flow;
+import org.hito.workflow.region.FlowIndex.Node;
+import org.hito.workflow.region.Simulation.Report;
+import org.hito.workflow.region.Simulation.Succession;
+
+/** Simulates a changed model beside the shipped one. Every path must work, and must pass the standard steps in the standard order. */
+final class SimulationCheck {
+
+    /** This model decides the order of its stages itself, within the {@link ProjectRules}. */
+    private static final String PROJECT = "project-gating";
+
+    private static final Set<Object> NOT_APPROVED = Set.of("RETURNED", "REJECTED");
+
+    private final String file;
+    private final String process;
+    private final Set<ModelFault> faults = new LinkedHashSet<>();
+
+    private record Run(FlowIndex index, Map<String, String> steps, Report report) {}
+
+    private SimulationCheck(String file) {
+        this.file = file;
+        this.process = file.substring(file.lastIndexOf('/') + 1).replace(".bpmn", "");
+    }
+
+    /** The model must have passed the allow-list and the engine's parser. */
+    static List<ModelFault> faults(String file, BpmnModelInstance model, Map<String, byte[]> shipped, Map<String, byte[]> all) {
+        SimulationCheck check = new SimulationCheck(file);
+        BpmnModelInstance standard = shipped.containsKey(file)
+                ? Bpmn.readModelFromStream(new ByteArrayInputStream(shipped.get(file)))
+                : Bpmn.createExecutableProcess().startEvent().endEvent().done();
+        StandardSteps steps = new StandardSteps(file, standard, shipped.keySet());
+        check.compare(check.run(model, steps, all), check.run(standard, steps, Map.of()));
+        return List.copyOf(check.faults);
+    }
+
+    private Run run(BpmnModelInstance model, StandardSteps standardSteps, Map<String, byte[]> files) {
+        FlowIndex index = new FlowIndex(model);
+        Map<String, String> steps = standardSteps.in(index);
+        List<Marking> starts = Stream.concat(
+                        index.starts(FlowIndex.PROCESS).stream(),
+                        StepResults.ALL.entries().getOrDefault(process, List.of()).stream().filter(index::contains))
+                .flatMap(start -> SimulatedVariables.atStartOf(process).map(it -> Marking.at(start, it, steps.containsKey(start))))
+                .toList();
+        SimulatedVariables variables = new SimulatedVariables(index, OwnVariables.of(file, model, files, Set.of()));
+        return new Run(index, steps, new Simulation(file, index, variables, steps.keySet()).run(starts));
+    }
+
+    /** A failing path hides what follows it, so later findings wait until the earlier ones are fixed. */
+    private void compare(Run changed, Run standard) {
+        changed.index().nodes().forEach(it -> structure(changed.index(), it));
+        faults.addAll(changed.report().faults());
+        if (!faults.isEmpty()) {
+            return;
+        }
+        if (standard.report().endless().isEmpty()) {
+            changed.report().endless().ifPresent(it -> faults.add(ModelFault.error(file, it, "endless")));
+        }
+        unusedFlows(changed);
+        standardSteps(changed, standard);
+        if (!process.equals(PROJECT)) {
+            changed.report().successions().stream()
+                    .filter(it -> !standard.report().successions().contains(it))
+                    .filter(it -> it.next().isEmpty() || standard.steps().containsKey(it.next()))
+                    .findFirst()
+                    .ifPresent(it -> wrongOrder(it, standard));
+        }
+    }
+
+    private void structure(FlowIndex index, Node node) {
+        if (node.element() instanceof ParallelGateway || node.element() instanceof EventBasedGateway) {
+            node.outgoing().stream()
+                    .filter(it -> !it.condition().isEmpty())
+                    .forEach(it -> faults.add(ModelFault.warning(file, it.id(), "condition-ignored")));
+        }
+        if (node.incoming() > 1 && !StandardSteps.waits(node.element())
+                && index.after(node.id(), it -> StandardSteps.waits(it.element()) || it.incoming() == 0).contains(node.id())) {
+            faults.add(ModelFault.error(file, node.id(), "busy-loop"));
+        }
+    }
+
+    private void unusedFlows(Run changed) {
+        Set<String> visited = changed.report().visited();
+        List<Flow> unused = changed.index().nodes().stream()
+                .flatMap(it -> it.outgoing().stream())
+                .filter(it -> visited.contains(it.source()) && !visited.contains(it.id()) && !it.isDefault())
+                .toList();
+        unused.forEach(it -> faults.add(ModelFault.warning(file, it.id(), "flow-unused")));
+        changed.index().nodes().stream()
+                .filter(it -> unused.isEmpty() && !it.outgoing().isEmpty() && !visited.contains(it.id()))
+                .findFirst()
+                .ifPresent(it -> faults.add(ModelFault.warning(file, it.id(), "unreachable")));
+    }
+
+    private void standardSteps(Run changed, Run standard) {
+        standard.steps().forEach((id, settings) -> {
+            if (!settings.equals(changed.steps().get(id))) {
+                faults.add(ModelFault.warning(file, id, "standard-step-changed", name(standard, id)));
+            }
+        });
+        changed.steps().keySet().stream()
+                .filter(it -> !standard.steps().containsKey(it))
+                .forEach(it -> faults.add(ModelFault.warning(file, it, "standard-step-misplaced")));
+    }
+
+    private void wrongOrder(Succession wrong, Run standard) {
+        Marking.Result previous = wrong.previous();
+        Optional<String> expected = standard.report().successions().stream()
+                .filter(it -> it.previous().equals(previous))
+                .map(Succession::next)
+                .findFirst();
+        if (expected.isEmpty() && !faults.isEmpty()) {
+            return;
+        }
+        String next = expected.orElse("");
+        String key = expected.isEmpty() ? "order-side-branch" : next.isEmpty() ? "order-end" : "order";
+        faults.add(new ModelFault(
+                file,
+                wrong.next().isEmpty() ? previous.step() : wrong.next(),
+                overridesCouncil(wrong) ? ModelFault.Severity.ERROR : ModelFault.Severity.WARNING,
+                key,
+                List.of(name(standard, previous.step()) + previous.describeValues(), name(standard, next))));
+    }
+
+    /** No release ran such a path as drawn, because Hito enforces the vote. */
+    private boolean overridesCouncil(Succession wrong) {
+        Optional<Object> resolution = wrong.previous().values().getOrDefault("resolution", Optional.empty());
+        return process.equals(MethodCheck.LIFE)
+                ? resolution.filter(NOT_APPROVED::contains).isPresent()
+                : process.equals(MethodCheck.COUNCIL) && resolution.isEmpty();
+    }
+
+    private static String name(Run run, String id) {
+        String element = run.index().contains(id) ? id : run.index().starts(FlowIndex.PROCESS).get(0);
+        return Objects.toString(run.index().node(element).element().getName(), element);
+    }
+}

@@ -1,0 +1,45 @@
+package org.hito.workflow.region;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.springframework.core.io.ClassPathResource;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The variables that Hito's code gives to a process, each with the values that the simulation tries.
+ *
+ * @param starts by process id
+ * @param entries by process id, the elements at which an imported initiative or project can start
+ * @param steps by element id, or else by {@link StandardSteps#behaviour}
+ */
+record StepResults(
+        Map<String, Map<String, List<Object>>> starts,
+        Map<String, List<String>> entries,
+        Map<String, Map<String, List<Object>>> steps) {
+
+    static final String ANY_ID = "id";
+    static final StepResults ALL = load();
+
+    Map<String, List<Object>> atStartOf(String process) {
+        Map<String, List<Object>> variables = new HashMap<>(starts.getOrDefault(process, Map.of()));
+        variables.put("initiativeId", List.of(ANY_ID));
+        return variables;
+    }
+
+    Map<String, List<Object>> of(FlowNode step) {
+        return steps.getOrDefault(step.getId(), steps.getOrDefault(StandardSteps.behaviour(step), Map.of()));
+    }
+
+    private static StepResults load() {
+        try (InputStream json = new ClassPathResource("region/step-results.json").getInputStream()) {
+            return JsonMapper.shared().readValue(json, StepResults.class);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,181 @@
+package org.hito.workflow.region;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.camunda.bpm.model.bpmn.Bpmn;
+import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.instance.Activity;
+import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
+import org.camunda.bpm.model.bpmn.instance.CatchEvent;
+import org.camunda.bpm.model.bpmn.instance.ConditionExpression;
+import org.camunda.bpm.model.bpmn.instance.Documentation;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.Gateway;
+import org.camunda.bpm.model.bpmn.instance.Process;
+import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
+import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+import org.camunda.bpm.model.bpmn.instance.TimeDuration;
+import org.camunda.bpm.model.bpmn.instance.TimerEventDefinition;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
+import org.hito.workflow.engine.ShippedModels;
+
+/** Changes a shipped model as an analyst would in Camunda Modeler, without the layout. */
+final class Redrawing {
+
+    private static final String FORM = """
+            {"id":"%1$s","type":"default","components":[
+              {"type":"checkbox","key":"%1$sTicked","label":"Aplica"},
+              {"type":"number","key":"%1$sAmount","label":"Monto"},
+              {"type":"radio","key":"%1$sRisk","label":"Riesgo","validate":{"required":true},
+               "values":[{"value":"LOW","label":"Bajo"},{"value":"HIGH","label":"Alto"}]}]}
+            """;
+
+    private final String file;
+    private final BpmnModelInstance model;
+    private final Process process;
+    private final SortedMap<String, byte[]> files = new TreeMap<>();
+    private int ids;
+
+    /** @param path such as {@code creation/phase-strategy} */
+    Redrawing(String path) {
+        file = "bpmn/" + path + ".bpmn";
+        String xml = new String(ShippedModels.files().get(file), UTF_8).replaceAll("(?s)<(bpmndi:BPMNDiagram|bpmn:laneSet)\\b.*?</\\1>", "");
+        model = Bpmn.readModelFromStream(new ByteArrayInputStream(xml.getBytes(UTF_8)));
+        process = model.getModelElementsByType(Process.class).iterator().next();
+    }
+
+    Process process() {
+        return process;
+    }
+
+    <T extends FlowNode> T node(String id) {
+        return model.getModelElementById(id);
+    }
+
+    SequenceFlow after(String id) {
+        return node(id).getOutgoing().iterator().next();
+    }
+
+    SequenceFlow flow(String source, String target) {
+        return node(source).getOutgoing().stream().filter(it -> it.getTarget().getId().equals(target)).findFirst().orElseThrow();
+    }
+
+    <T extends FlowNode> T add(Class<T> type) {
+        T node = model.newInstance(type, type.getSimpleName() + "_Own" + ++ids);
+        node.setName("Paso " + ids);
+        process.addChildElement(node);
+        return node;
+    }
+
+    /** A step with its own form. For the form "ask", the answers are askTicked, askAmount and askRisk. */
+    UserTask step(String form) {
+        UserTask task = documented(add(UserTask.class));
+        task.setCamundaFormRef(form);
+        task.setCamundaFormRefBinding("deployment");
+        task.setCamundaCandidateGroups("director");
+        files.put("forms/" + file.split("/", -1)[1] + "/" + form + ".form", FORM.formatted(form).getBytes(UTF_8));
+        return task;
+    }
+
+    ServiceTask service(String delegate) {
+        ServiceTask task = documented(add(ServiceTask.class));
+        task.setCamundaDelegateExpression(delegate);
+        return task;
+    }
+
+    BoundaryEvent timerOn(Activity host, boolean interrupting) {
+        BoundaryEvent event = timer(BoundaryEvent.class);
+        event.setAttachedTo(host);
+        event.setCancelActivity(interrupting);
+        return event;
+    }
+
+    <T extends CatchEvent> T timer(Class<T> type) {
+        TimeDuration duration = model.newInstance(TimeDuration.class);
+        duration.setTextContent("P400D");
+        TimerEventDefinition definition = model.newInstance(TimerEventDefinition.class);
+        definition.setTimeDuration(duration);
+        T event = add(type);
+        event.getEventDefinitions().add(definition);
+        return event;
+    }
+
+    SequenceFlow connect(FlowNode source, FlowNode target) {
+        SequenceFlow flow = model.newInstance(SequenceFlow.class, "Flow_Own" + ++ids);
+        process.addChildElement(flow);
+        flow.setSource(source);
+        flow.setTarget(target);
+        source.getOutgoing().add(flow);
+        target.getIncoming().add(flow);
+        return flow;
+    }
+
+    void when(SequenceFlow flow, String condition) {
+        ConditionExpression expression = model.newInstance(ConditionExpression.class);
+        expression.setTextContent("${" + condition + "}");
+        flow.setConditionExpression(expression);
+    }
+
+    void otherwise(SequenceFlow flow) {
+        flow.getSource().setAttributeValue("default", flow.getId());
+    }
+
+    void redirect(SequenceFlow flow, FlowNode target) {
+        flow.getTarget().getIncoming().remove(flow);
+        flow.getDomElement().setAttribute("targetRef", target.getId());
+        target.getIncoming().add(flow);
+    }
+
+    /** Returns the flow that leaves the inserted node. */
+    SequenceFlow insert(SequenceFlow flow, FlowNode node) {
+        FlowNode target = flow.getTarget();
+        redirect(flow, node);
+        return connect(node, target);
+    }
+
+    /** Inserts two branches, each with one step, and returns their first flows. */
+    List<SequenceFlow> branch(SequenceFlow flow, String prefix, Class<? extends Gateway> splitType, Class<? extends Gateway> joinType) {
+        Gateway split = add(splitType);
+        Gateway join = add(joinType);
+        SequenceFlow first = insert(flow, split);
+        insert(insert(first, step(prefix + "left")), join);
+        SequenceFlow second = connect(split, join);
+        insert(second, step(prefix + "right"));
+        return List.of(first, second);
+    }
+
+    /** Connects the node's predecessors to its successor. */
+    void bypass(FlowNode node) {
+        SequenceFlow out = after(node.getId());
+        List.copyOf(node.getIncoming()).forEach(it -> redirect(it, out.getTarget()));
+        process.removeChildElement(out);
+    }
+
+    void remove(FlowNode node) {
+        bypass(node);
+        process.getChildElementsByType(BoundaryEvent.class).stream()
+                .filter(it -> it.getAttachedTo().equals(node))
+                .forEach(this::remove);
+        process.removeChildElement(node);
+    }
+
+    SortedMap<String, byte[]> files() {
+        files.put(file, Bpmn.convertToString(model).getBytes(UTF_8));
+        return files;
+    }
+
+    List<ModelFault> faults() {
+        return new RegionModels(ShippedModels.files(), files()).faults().stream().filter(ModelFault::blocksUpload).toList();
+    }
+
+    private <T extends FlowNode> T documented(T node) {
+        Documentation help = model.newInstance(Documentation.class);
+        help.setTextContent("Revise el caso.");
+        node.getDocumentations().add(help);
+        return node;
+    }
+}
