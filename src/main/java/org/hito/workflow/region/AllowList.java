@@ -67,6 +67,12 @@ final class AllowList {
     /** The engine evaluates expressions in the name and the documentation of these elements only. */
     private static final Set<String> EVALUATED_TEXTS = Set.of("userTask", "message", "signal");
 
+    /** Some editors write out the defaults of the schema. */
+    private static final Set<String> DEFAULTS = Set.of(
+            "expressionLanguage=http://www.w3.org/1999/XPath", "typeLanguage=http://www.w3.org/2001/XMLSchema", "isClosed=false", "processType=None",
+            "completionQuantity=1", "startQuantity=1", "isForCompensation=false", "implementation=##unspecified", "implementation=##WebService",
+            "parallelMultiple=false", "gatewayDirection=Unspecified", "eventGatewayType=Exclusive", "instantiate=false", "behavior=All", "textFormat=text/plain");
+
     private static final Properties ALLOWED = load();
 
     private final String file;
@@ -127,7 +133,7 @@ final class AllowList {
     private void attribute(String element, Node attribute, String id, boolean warn) {
         String name = name(attribute);
         String value = attribute.getNodeValue().strip();
-        if (value.isEmpty() || name.equals("name") && !EVALUATED_TEXTS.contains(element)) {
+        if (value.isEmpty() || DEFAULTS.contains(name + "=" + value) || name.equals("name") && !EVALUATED_TEXTS.contains(element)) {
             return;
         }
         if (!List.of(("id name " + ALLOWED.getProperty(element, "")).split(" ")).contains(name)) {
@@ -150,7 +156,7 @@ final class AllowList {
     }
 
     private void rejectExpression(String id, String text) {
-        faults.add(ModelFault.error(file, id, "expression", text, expressions.variables()));
+        faults.add(ModelFault.error(file, id, "expression", text, conditions.variables()));
     }
 
     /** Leaves out the defaults that the parser adds from the schema. */

@@ -69,11 +69,11 @@ public final class EnglishOfRegion {
     }
 
     /** English that no text of the region asks for is a mistyped key. */
-    static void check(SortedMap<String, byte[]> region, List<ModelFault> faults) {
+    static void check(SortedMap<String, byte[]> region, SortedMap<String, byte[]> all, List<ModelFault> faults) {
         if (given(region).isEmpty()) {
  return;
  }
- Map<String, String> known = new EnglishOfRegion(region).spanish;
+ Map<String, String> known = new EnglishOfRegion(all).spanish;
         given(region).keySet().stream()
                 .filter(it -> !known.containsKey(it))
                 .sorted()

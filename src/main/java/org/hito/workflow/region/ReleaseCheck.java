@@ -30,7 +30,7 @@ final class ReleaseCheck {
         logic.checkTablesAreUsed();
         FileCheck.check(shipped, all, faults);
         if (faults.stream().allMatch(ModelFault::warning)) {
-            guarded("i18n", () -> EnglishOfRegion.check(all, faults));
+            guarded("i18n", () -> EnglishOfRegion.check(own, all, faults));
         }
         return faults;
     }

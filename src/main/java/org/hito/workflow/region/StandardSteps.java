@@ -61,7 +61,7 @@ final class StandardSteps {
 
     private boolean isStandard(FlowNode node) {
         String behaviour = behaviour(node);
-        if (free.contains(behaviour) || behaviour.equals(Vocabulary.REMINDER)) {
+        if (free.contains(behaviour) || behaviour.equals(Vocabulary.REMINDER) || node instanceof ServiceTask task && ReminderTask.borrowsDelegate(task)) {
             return false;
         }
         String file = "/" + behaviour + (node instanceof UserTask ? ".form" : ".bpmn");

@@ -25,10 +25,10 @@ class AllowListTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "${round gt 2}",
+                "${round lt 2 and !activityValidated}",
                 "${not activityValidated and (round == 1 || round != 3)}",
                 "${!(round == 1) or !(!(activityValidated))}",
-                "#{outcome == \"a.b(c)\"}"
+                "#{initiativeId == \"a.b(c)\" or !activityValidated}"
             })
     void a_condition_in_the_grammar_is_accepted(String condition) {
         assertThat(faults(MODEL.replace(CONDITION, condition))).isEmpty();
