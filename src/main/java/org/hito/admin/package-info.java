@@ -12,6 +12,7 @@
             "identity",
             "identity :: *",
             "initiative",
+            "modelling",
             "platform",
             "workflow",
             "workflow :: *"

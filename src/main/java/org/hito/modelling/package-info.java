@@ -18,7 +18,7 @@
             "workflow",
             "workflow :: *"
         })
-@Tables(owned = {"modelling_*"})
+@Tables(owned = {"modelling_*"}, published = "modelling_file")
 @NullMarked
 package org.hito.modelling;
 

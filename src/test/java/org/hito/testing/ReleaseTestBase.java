@@ -44,7 +44,7 @@ public abstract class ReleaseTestBase {
     protected ModelReleases releases;
 
     @Autowired
-    private ActivateRelease activation;
+    protected ActivateRelease activation;
 
     @Autowired
     private TransactionTemplate transaction;

@@ -101,9 +101,12 @@ class WriteTakeout {
             });
             percent.accept(100 * (before + ++written[0]) / steps);
         });
-        rows.query("SELECT name, content FROM community_logo_view ORDER BY name", (RowCallbackHandler)
+        rows.query("""
+                SELECT 'logos/' || name AS name, content FROM community_logo_view
+                UNION ALL SELECT 'models/' || release || '/' || name, content FROM modelling_file ORDER BY name
+                """, (RowCallbackHandler)
                 row -> within(() -> {
-                    begin(zip, "logos/" + row.getString("name"));
+                    begin(zip, row.getString("name"));
                     zip.write(row.getBytes("content"));
                 }));
     }

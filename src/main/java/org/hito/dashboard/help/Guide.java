@@ -9,7 +9,7 @@ public enum Guide {
     COUNCIL("vote", "recuse", "session", "follow"),
     SECRETARY("convene", "session", "minutes", "conditions"),
     AUDITOR("verify", "trace", "proof", "finding"),
-    ADMINISTRATOR("setup", "people", "councils", "watch");
+    ADMINISTRATOR("setup", "people", "councils", "releases", "watch");
 
     private final List<String> topics;
 

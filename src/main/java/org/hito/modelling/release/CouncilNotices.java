@@ -36,9 +36,8 @@ class CouncilNotices {
     }
 
     private void send(String event, Map<String, Object> arguments) {
-        List<String> recipients = bodies.all().stream()
-                .filter(it -> it.kind() == BodyKind.PROMOTER_COUNCIL && it.initiative() == null)
-                .flatMap(it -> Stream.of("chair", "member").map(role -> Notices.key(role, it.id())))
+        List<String> recipients = bodies.communityCouncil().stream()
+                .flatMap(it -> Stream.of("chair", "member").map(role -> Notices.key(role, it)))
                 .toList();
         notices.put(recipients, event, arguments, null);
     }

@@ -1,5 +1,9 @@
 package org.hito.workflow.engine;
 
+import org.hito.workflow.region.AssignmentCheck;
+import java.util.ArrayList;
+import java.util.Map;
+import org.hito.workflow.assignment.Assignees;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -27,16 +31,21 @@ class ActiveRegion implements RegionProblems {
     private String loadedDeployment = "";
     private volatile List<ModelFault> faults = List.of();
 
+    /** The models that name a group or a person. These can appear or leave at any time, so they are checked on each request. */
+    private volatile Map<String, byte[]> assigningModels = Map.of();
+
     private final Deployments deployments;
     private final DeployedTexts deployedTexts;
     private final AllTexts texts;
     private final ModelChecks checks;
+    private final Assignees assignees;
 
-    ActiveRegion(Deployments deployments, DeployedTexts deployedTexts, AllTexts texts, ModelChecks checks) {
+    ActiveRegion(Deployments deployments, DeployedTexts deployedTexts, AllTexts texts, ModelChecks checks, Assignees assignees) {
         this.deployments = deployments;
         this.deployedTexts = deployedTexts;
         this.texts = texts;
         this.checks = checks;
+        this.assignees = assignees;
     }
 
     @TransactionalEventListener(ModelsDeployed.class)
@@ -56,15 +65,20 @@ class ActiveRegion implements RegionProblems {
 
     private void load(String deployment) {
         texts.putFirst(deployedTexts.regional(deployment), Locale.ENGLISH);
-        faults = checks.faults(deployments.ownFiles(deployment)).stream().filter(ModelFault::blocksUpload).toList();
+        SortedMap<String, byte[]> own = deployments.ownFiles(deployment);
+        faults = checks.faults(own).stream().filter(ModelFault::blocksUpload).toList();
         faults.forEach(it -> LOG.warn("Regional model {}", it));
+        own.keySet().retainAll(AssignmentCheck.unavailable(own, group -> false, person -> false).stream().map(ModelFault::file).toList());
+        assigningModels = own;
         loadedDeployment = deployment;
     }
 
     @Override
     public List<Problem> problems() {
         SortedMap<String, String> details = new TreeMap<>();
-        for (ModelFault fault : faults) {
+        List<ModelFault> all = new ArrayList<>(faults);
+        all.addAll(assignees.notices(assigningModels));
+        for (ModelFault fault : all) {
             String detail = (fault.element() + " " + fault.message(LocaleContextHolder.getLocale())).strip();
             details.merge(fault.file(), detail, (first, second) -> first + " " + second);
         }

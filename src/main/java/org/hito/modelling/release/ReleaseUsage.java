@@ -1,0 +1,87 @@
+package org.hito.modelling.release;
+
+import java.text.Collator;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.hito.platform.ReadOnce;
+import org.hito.platform.Rows;
+import org.hito.workflow.engine.Models;
+import org.hito.workflow.engine.ModelUsage;
+import org.hito.workflow.engine.ModelUsage.Usage;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Finds the initiatives that have work in progress on a release or a model. An initiative can be on several releases. */
+@Component
+public class ReleaseUsage {
+
+    /**
+     * @param own whether the active release replaces or adds it
+     * @param onLatest how many initiatives follow its latest version
+     * @param onEarlier how many follow an earlier one
+     */
+    public record ActiveModel(String name, String file, boolean own, int version, int onLatest, int onEarlier) {}
+
+    public record NamedInitiative(UUID id, String name) {}
+
+    private record AllUsage() {}
+
+    private final ModelUsage instances;
+    private final ModelReleases releases;
+    private final Models models;
+    private final JdbcClient jdbc;
+
+    ReleaseUsage(ModelUsage instances, ModelReleases releases, Models models, JdbcClient jdbc) {
+        this.instances = instances;
+        this.releases = releases;
+        this.models = models;
+        this.jdbc = jdbc;
+    }
+
+    public int count(ModelRelease release) {
+        return initiativesOn(release).size();
+    }
+
+    /** Sorted by name. */
+    public List<NamedInitiative> initiatives(ModelRelease release) {
+        return jdbc.sql("SELECT id, name FROM initiative_view WHERE id = ANY (?) ORDER BY name, id")
+                .param(initiativesOn(release).toArray(UUID[]::new))
+                .query(Rows.of(NamedInitiative.class))
+                .list();
+    }
+
+    /** The processes of the active release, sorted by name. */
+    public List<ActiveModel> activeModels(Locale locale) {
+        UUID active = releases.active().id();
+        Set<String> own = releases.ownFiles(active).keySet();
+        return releases.allFiles(active).keySet().stream()
+                .filter(file -> file.endsWith(".bpmn"))
+                .flatMap(file -> activeModel(file, own.contains(file), locale).stream())
+                .sorted(Comparator.comparing(ActiveModel::name, Collator.getInstance(locale)))
+                .toList();
+    }
+
+    private Optional<ActiveModel> activeModel(String file, boolean own, Locale locale) {
+        String process = file.substring(file.lastIndexOf('/') + 1, file.lastIndexOf('.'));
+        return models.latestId(process).map(latest -> new ActiveModel(
+                models.name(process, locale), file, own, models.version(latest),
+                matching(it -> it.definition().equals(latest)).size(),
+                matching(it -> it.process().equals(process) && !it.definition().equals(latest)).size()));
+    }
+
+    private Set<UUID> initiativesOn(ModelRelease release) {
+        List<String> deployments = releases.deployments(release.id());
+        return deployments.isEmpty() ? Set.of() : matching(it -> deployments.contains(it.deployment()));
+    }
+
+    private Set<UUID> matching(Predicate<Usage> condition) {
+        return ReadOnce.read(new AllUsage(), instances::usage).stream()
+                .filter(condition).flatMap(it -> it.initiatives().stream()).collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,17 @@
+package org.hito.modelling.web;
+
+import org.hito.identity.Role;
+import org.hito.platform.MenuEntry;
+import org.hito.platform.MenuSection;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** The navigation link to the releases. */
+@Configuration(proxyBeanMethods = false)
+class ReleaseMenu {
+
+    @Bean
+    MenuEntry releasesMenuEntry() {
+        return MenuEntry.of(MenuSection.ADMINISTRATION, 45, "model-release.menu", "/model-releases").onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);
+    }
+}

@@ -1,0 +1,94 @@
+package org.hito.modelling.web;
+
+import org.hito.workflow.region.ModelFault;
+import java.util.function.Predicate;
+import java.util.ArrayList;
+import org.hito.workflow.assignment.Assignees;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.command.ApiView;
+import org.hito.command.Commands;
+import org.hito.modelling.release.ModelRelease;
+import org.hito.modelling.release.ModelReleases;
+import org.hito.modelling.release.ReleaseStatus;
+import org.hito.modelling.release.ReleaseUsage;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.hito.platform.ReadOnce;
+import org.hito.platform.web.Phrases;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Describes releases for the API and the pages. */
+@Component
+class ReleaseViews implements ApiView<ModelRelease, ReleaseViews.ReleaseDetails> {
+
+    /** @param element empty if the problem concerns the whole file */
+    public record ReleaseProblem(String file, String element, String message) {}
+
+    /** @param initiatives how many initiatives have work in progress on the release */
+    public record ReleaseSummary(
+            UUID id, int number, String description, ReleaseStatus status, String hash, @Nullable Instant activatedAt, int initiatives) {}
+
+    /**
+     * @param files the names of the chamber's own files
+     * @param problems what blocks the release
+     * @param warnings what does not block it
+     */
+    public record ReleaseDetails(
+            UUID id, int number, String description, ReleaseStatus status, String hash, @Nullable Instant activatedAt, int initiatives,
+            int revision, @Nullable UUID base, List<String> files, List<ReleaseProblem> problems, List<ReleaseProblem> warnings, List<String> may) {}
+
+    private final ModelReleases releases;
+    private final ReleaseUsage usage;
+    private final Commands commands;
+    private final Phrases phrases;
+    private final Assignees assignees;
+
+    ReleaseViews(ModelReleases releases, ReleaseUsage usage, Commands commands, Phrases phrases, Assignees assignees) {
+        this.releases = releases;
+        this.usage = usage;
+        this.commands = commands;
+        this.phrases = phrases;
+        this.assignees = assignees;
+    }
+
+    /** The newest first. */
+    PageOf<ReleaseSummary> page(@Nullable String after, @Nullable Integer limit) {
+        return PageOf.of(releases.all(), after, PageLimit.of(limit), ModelRelease::id).map(this::summary);
+    }
+
+    ReleaseSummary summary(ModelRelease it) {
+        return new ReleaseSummary(it.id(), it.number(), description(it), it.status(), it.hash(), it.activatedAt(), usage.count(it));
+    }
+
+    @Override
+    public ReleaseDetails view(ModelRelease it) {
+        return ReadOnce.during(() -> details(it));
+    }
+
+    private ReleaseDetails details(ModelRelease it) {
+        Map<String, byte[]> files = releases.ownFiles(it.id());
+        List<ModelFault> faults = new ArrayList<>(releases.problems(it));
+        faults.addAll(assignees.notices(files));
+        return new ReleaseDetails(
+                it.id(), it.number(), description(it), it.status(), it.hash(), it.activatedAt(), usage.count(it), it.revision(), it.base(),
+                List.copyOf(files.keySet()), describe(faults, it::isBlockedBy), describe(faults, fault -> !it.isBlockedBy(fault)), commands.may(it));
+    }
+
+    private String description(ModelRelease release) {
+        if (release.base() != null) {
+            return release.description();
+        }
+        return phrases.say(release.isStandard() ? "model-release.standard" : "model-release.folder", Map.of());
+    }
+
+    private static List<ReleaseProblem> describe(List<ModelFault> faults, Predicate<ModelFault> wanted) {
+        return faults.stream().filter(wanted)
+                .map(it -> new ReleaseProblem(it.file(), it.element(), it.message(LocaleContextHolder.getLocale())))
+                .toList();
+    }
+}
