@@ -9,11 +9,14 @@ import static org.springframework.security.test.web.servlet.request.SecurityMock
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.camunda.bpm.engine.OptimisticLockingException;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Seat;
+import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.platform.AfterRequest;
 import org.hito.testing.Answer;
@@ -37,6 +40,9 @@ class ModelIncidentsIT extends ReleaseTestBase {
 
     @Autowired
     Bodies bodies;
+
+    @Autowired
+    Processes processes;
 
     @Test
     void a_failed_task_keeps_its_input_and_is_one_incident_until_it_is_migrated() {
@@ -102,6 +108,28 @@ class ModelIncidentsIT extends ReleaseTestBase {
         assertThat(page("admin")).contains("Inicio del proceso");
         activate(Map.of());
         assertThat(page("admin")).doesNotContain("Inicio del proceso");
+    }
+
+    @Test
+    void a_failed_message_is_an_incident_while_the_process_waits_for_it() {
+        Stage stage = creation.registered();
+        creation.workUntilNothingWaits(stage);
+        String item = creation.openRound(stage).item().id().toString();
+        String instance = processes.node("council-approval", item).orElseThrow().id();
+
+        incidents.report(
+                ModelIncidents.Origin.message(instance, "council.round-closed"),
+                ModelFailure.of(new IllegalStateException("No fifth phase")).orElseThrow());
+
+        assertThat(open(stage)).extracting(ModelIncident::detail).containsExactly("No fifth phase");
+        creation.council(stage, Vote.APPROVE);
+        assertThat(open(stage)).isEmpty();
+    }
+
+    @Test
+    void a_concurrent_change_or_a_lost_connection_is_no_model_error() {
+        assertThat(ModelFailure.of(new OptimisticLockingException("changed"))).isEmpty();
+        assertThat(ModelFailure.of(new IllegalStateException(new SQLException("lost", "08006")))).isEmpty();
     }
 
     private static Map<String, String> failingAtStart(String phase) {

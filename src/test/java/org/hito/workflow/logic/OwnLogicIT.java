@@ -61,6 +61,18 @@ class OwnLogicIT extends ReleaseTestBase {
     }
 
     @Test
+    void a_flow_that_leaves_a_task_follows_its_condition() {
+        activate(asking(CHECKBOX)
+                .branch("exclusiveGateway", "needsPermit")
+                .replace("sourceRef='Split' targetRef='UserTask_Extra0'", "sourceRef='UserTask_Ask' targetRef='UserTask_Extra0'")
+                .replace("id='UserTask_Ask'", "id='UserTask_Ask' default='UserTask_Ask_Split'")
+                .files());
+
+        assertThat(creation.waiting(answered(it -> it.put("needsPermit", true)))).containsExactly("extra0");
+        assertThat(creation.waiting(answered(it -> {}))).containsExactly(NEXT);
+    }
+
+    @Test
     void a_later_round_reads_reworked_and_earlier_answers() {
         activate(asking(CHECKBOX, AMOUNT)
                 .decide(table("amount", "integer", "> 5", "<= 5"))
