@@ -1,10 +1,12 @@
 package org.hito.workflow.region;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 public final class AssignmentCheck {
 
     private static final Pattern GROUP_KEY = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,39}");
+
+    private static final Set<String> TEAM = Set.of("director", "professional", "secretary");
 
     /** The rules on conflicts of interest choose who fills in these forms. */
     private static final Set<String> GATE_DECISIONS = Set.of("decide-gate", "decide-unmet");
@@ -55,12 +59,38 @@ public final class AssignmentCheck {
         }
     }
 
-    /** In a process that is not extensible, the user tasks must match those of the shipped file, if there is one. */
+    /** Compares the user tasks with those of the shipped file, if there is one. The steps of creation can be assigned freely. */
     static void checkFixedSteps(String file, BpmnModelInstance model, byte @Nullable [] shipped, List<ModelFault> faults) {
-        BpmnModelInstance standard = shipped == null || TaskAssignment.isExtensible(process(file)) ? null : ProcessCheck.read(file, shipped, faults);
+        String process = process(file);
+        boolean free = process.startsWith(MethodCheck.PHASE) || process.equals(MethodCheck.LIFE);
+        BpmnModelInstance standard = shipped == null || free ? null : ProcessCheck.read(file, shipped, faults);
         if (standard == null) {
             return;
         }
+        if (TaskAssignment.isExtensible(process)) {
+            checkTeamSteps(file, model, standard, faults);
+        } else {
+            checkUnchanged(file, model, standard, faults);
+        }
+    }
+
+    /** The standard forms of the founding, the year and projects read and change records that only the team may see. */
+    private static void checkTeamSteps(String file, BpmnModelInstance model, BpmnModelInstance standard, List<ModelFault> faults) {
+        Map<String, Set<String>> rolesByForm = new HashMap<>();
+        standard.getModelElementsByType(UserTask.class).stream()
+                .map(TaskAssignment::of)
+                .filter(it -> !GATE_DECISIONS.contains(it.form()))
+                .forEach(it -> rolesByForm.computeIfAbsent(it.form(), form -> new TreeSet<>(TEAM)).addAll(it.groups()));
+        for (UserTask task : model.getModelElementsByType(UserTask.class)) {
+            TaskAssignment assignment = TaskAssignment.of(task);
+            Set<String> roles = rolesByForm.get(assignment.form());
+            if (roles != null && !(assignment.person().isEmpty() && roles.containsAll(assignment.groups()))) {
+                faults.add(ModelFault.warning(file, task.getId(), "team-step", String.join(", ", roles)));
+            }
+        }
+    }
+
+    private static void checkUnchanged(String file, BpmnModelInstance model, BpmnModelInstance standard, List<ModelFault> faults) {
         for (UserTask task : model.getModelElementsByType(UserTask.class)) {
             if (!(standard.getModelElementById(task.getId()) instanceof UserTask original)) {
                 faults.add(ModelFault.warning(file, task.getId(), "process-not-extensible"));

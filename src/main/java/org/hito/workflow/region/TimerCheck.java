@@ -76,7 +76,7 @@ final class TimerCheck {
     private static void checkReminder(String file, ServiceTask task, List<ModelFault> faults) {
         String delegate = task.getCamundaDelegateExpression();
         if (ReminderTask.borrowsDelegate(task)) {
-            faults.add(ModelFault.warning(file, task.getId(), "use-standard-reminder", delegate, Vocabulary.REMINDER));
+            faults.add(ModelFault.notice(file, task.getId(), "use-standard-reminder", delegate, Vocabulary.REMINDER));
         } else if (Vocabulary.REMINDER.equals(delegate)) {
             if (TaskAssignment.isExtensible(AssignmentCheck.process(file))) {
                 AssignmentCheck.checkGroups(file, task.getId(), ReminderTask.of(task).recipients(), faults);

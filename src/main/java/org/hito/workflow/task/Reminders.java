@@ -25,8 +25,6 @@ import org.springframework.stereotype.Component;
 @Component
 public class Reminders {
 
-    private static final String NOTICE = "task.reminder";
-
     private final TaskTable table;
     private final TaskRouter router;
     private final TaskThings things;
@@ -102,8 +100,8 @@ public class Reminders {
                 "text", text(reminder.definition(), reminder.element()),
                 "element", reminder.element(),
                 "path", reminder.path());
-        notices.withdraw(NOTICE, reminder.initiative(), args);
-        notices.put(reminder.recipients().stream().map(it -> Audience.key(Audience.NAMED, it)).toList(), NOTICE, Map.copyOf(args), reminder.initiative());
+        notices.withdraw(TaskRecords.REMINDED, reminder.initiative(), args);
+        notices.put(reminder.recipients().stream().map(it -> Audience.key(Audience.NAMED, it)).toList(), TaskRecords.REMINDED, Map.copyOf(args), reminder.initiative());
         events.publishEvent(reminder);
     }
 

@@ -43,10 +43,10 @@ class StepChecksTest {
     }
 
     @Test
-    void aBorrowedNotificationIsOnlyAWarning() {
-        assertThat(faults(new ChangedProcess(PHASE).reminder(TASK, "P1D", "notifyDelayDelegate", ""))).isEqualTo("WARNING use-standard-reminder");
+    void aBorrowedNotificationIsOnlyANotice() {
+        assertThat(faults(new ChangedProcess(PHASE).reminder(TASK, "P1D", "notifyDelayDelegate", ""))).isEqualTo("NOTICE use-standard-reminder");
         assertThat(faults(new ChangedProcess("project/project-stage").reminder("UserTask_ScreenProject", "P1D", "remindOwnerDelegate", "")))
-                .contains("WARNING use-standard-reminder").doesNotContain("ERROR");
+                .contains("NOTICE use-standard-reminder").doesNotContain("ERROR");
     }
 
     @Test
@@ -59,6 +59,11 @@ class StepChecksTest {
     void votesAndGateDecisionsCannotBeReassigned() {
         assertThat(faults(new ChangedProcess("council/council-approval").replace("Groups=\"seat\"", "Groups=\"legal\""))).contains("ERROR assignment-fixed");
         assertThat(faults(new ChangedProcess("project/project-gate").replace(DIRECTOR, "camunda:assignee=\"ana\""))).contains("WARNING gate-decider");
+    }
+
+    @Test
+    void theStandardStepsOfAYearStayWithTheTeam() {
+        assertThat(faults(new ChangedProcess("operation/operating-year").replace(DIRECTOR, "camunda:assignee=\"ana\""))).contains("WARNING team-step");
     }
 
     private static String faults(ChangedProcess process) {

@@ -118,11 +118,11 @@ class ChamberStepsIT extends ReleaseTestBase {
         api(lawyer, 204, data(put("/api" + task + "/draft"), Map.of("opinion", "Mi borrador")));
 
         UUID colleague = creation.person("colega", null);
-        api(admin, 200, group(put(group), key, lawyer, colleague));
+        api(admin, 200, change(group, lawyer, colleague));
         assertThat(page(lawyer, task)).contains("Mi borrador");
         assertThat(events.stream(TaskOpened.class).flatMap(it -> it.audience().stream())).containsExactly("named@" + lawyer, "named@" + colleague);
 
-        api(admin, 200, group(put(group), key, colleague));
+        api(admin, 200, change(group, colleague));
         api(lawyer, 404, get("/api" + task));
         assertThat(page(colleague, task)).contains("name=\"opinion\"").doesNotContain("Mi borrador");
 
@@ -136,10 +136,10 @@ class ChamberStepsIT extends ReleaseTestBase {
     void onlyAdministratorsManageGroupsAndChangesInTheDatabaseAreDetected() {
         String group = createGroup(lawyer);
         api(lawyer, 403, get("/api/task-groups"));
-        api(creation.person("auditor", "AUDITOR"), 403, group(put(group), key));
-        assertThat(api(admin, 422, group(post("/api/task-groups"), key))).contains("ya usa");
-        api(admin, 422, group(post("/api/task-groups"), "director"));
-        api(admin, 422, group(post("/api/task-groups"), "a,b"));
+        api(creation.person("auditor", "AUDITOR"), 403, change(group));
+        assertThat(api(admin, 422, create(key))).contains("ya usa");
+        api(admin, 422, create("director"));
+        api(admin, 422, create("a,b"));
         clock.advance(Duration.ofDays(2));
         String path = group.substring("/api".length());
         Answer.of(mvc, 302, post(path + "/change").param("name", "Asuntos legales").with(as.visitor(admin)));
@@ -148,7 +148,7 @@ class ChamberStepsIT extends ReleaseTestBase {
 
         jdbc.sql("UPDATE inbox_group SET members = ARRAY[?] WHERE key = ?").params(admin, key).update();
         assertThat(records.in(Set.of(), Set.of("task-group"))).hasSize(1);
-        api(admin, 200, group(put(group), key));
+        api(admin, 200, change(group));
     }
 
     @Test
@@ -245,7 +245,7 @@ class ChamberStepsIT extends ReleaseTestBase {
         assertThat(creation.trail(stage)).doesNotContain("initiative.delayed").filteredOn(TaskRecords.REMINDED::equals).hasSize(2);
     }
 
-    /** The lawyer is in no team, and also gets the standard steps. */
+    /** The lawyer is in no team, and also gets the standard steps of creation. The secretary gets the other standard steps. */
     @Test
     void anOutsiderCompletesStepsInEveryExtensibleProcess() {
         Map<String, String> places = Map.of(
@@ -261,14 +261,15 @@ class ChamberStepsIT extends ReleaseTestBase {
                 "project/project-gate", "StartEvent_GateReached");
         Map<String, String> files = new TreeMap<>();
         places.forEach((process, after) -> files.putAll(new ChangedProcess(process).step(after, "review-" + process.split("/")[1], assignee()).files()));
-        files.replaceAll((name, text) -> name.endsWith("project-gate.bpmn") ? text : text.replaceAll("camunda:candidateGroups=\"[^\"]*\"", assignee()));
+        files.replaceAll((name, text) -> name.endsWith("project-gate.bpmn") ? text : text.replaceAll("camunda:candidateGroups=\"[^\"]*\"", name.contains("/creation/") ? assignee() : groups("secretary")));
         activate(files);
         Stage stage = creation.registered();
+        List<Stage> workers = List.of(stage, by(creation.member(stage, "SECRETARY"), stage), by(lawyer, stage));
         Set<String> reviewed = new TreeSet<>();
         boolean proposed = false;
         for (int i = 0; i < 200 && creation.trail(stage).stream().filter("operation.year-begun"::equals).count() < 2; i++) {
             clock.advance(Duration.ofMinutes(1));
-            Stage worker = creation.open(stage).isEmpty() ? by(lawyer, stage) : stage;
+            Stage worker = workers.stream().filter(it -> !creation.open(it).isEmpty()).findFirst().orElse(stage);
             List<TaskView> open = creation.open(worker);
             if (open.isEmpty()) {
                 creation.council(stage, Vote.APPROVE);
@@ -341,11 +342,19 @@ class ChamberStepsIT extends ReleaseTestBase {
     }
 
     private String createGroup(UUID member) {
-        return "/api/task-groups/" + JSON.readTree(api(admin, 201, group(post("/api/task-groups"), key, member))).path("id").asString();
+        return "/api/task-groups/" + JSON.readTree(api(admin, 201, create(key, member))).path("id").asString();
     }
 
-    private MockHttpServletRequestBuilder group(MockHttpServletRequestBuilder request, String groupKey, UUID... members) {
-        return data(request, Map.of("name", "Oficina jurídica", "key", groupKey, "members", Stream.of(members).map(this::username).toList()));
+    private MockHttpServletRequestBuilder create(String groupKey, UUID... members) {
+        return data(post("/api/task-groups"), Map.of("name", "Oficina jurídica", "key", groupKey, "members", usernames(members)));
+    }
+
+    private MockHttpServletRequestBuilder change(String group, UUID... members) {
+        return data(put(group), Map.of("name", "Oficina jurídica", "members", usernames(members)));
+    }
+
+    private List<String> usernames(UUID... members) {
+        return Stream.of(members).map(this::username).toList();
     }
 
     private static MockHttpServletRequestBuilder data(MockHttpServletRequestBuilder request, Object data) {
