@@ -116,7 +116,11 @@ class RandomModelChangesIT extends ReleaseTestBase {
     }
 
     private List<String> idsUnder(String root, String query) {
-        return jdbc.sql("WITH tree AS (SELECT id_ AS id, act_id_ FROM act_ru_execution WHERE root_proc_inst_id_ = ?) " + query)
+        return jdbc.sql("""
+                WITH RECURSIVE tree AS (
+                    SELECT id_ AS id, act_id_ FROM act_ru_execution WHERE id_ = ?
+                    UNION SELECT e.id_, e.act_id_ FROM act_ru_execution e JOIN tree ON tree.id IN (e.parent_id_, e.super_exec_))
+                """ + query)
                 .param(root).query(String.class).list();
     }
 
