@@ -29,17 +29,21 @@ public class GateDecisions {
                 .list();
     }
 
-    /** The one by which it stands where it is. */
+    /** The latest decision on a project that is known to have one. */
     public GateDecision last(UUID project) {
+        return latest(project).orElseThrow();
+    }
+
+    public Optional<GateDecision> latest(UUID project) {
         return jdbc.sql("SELECT * FROM project_decision WHERE project = ? ORDER BY number DESC LIMIT 1")
                 .param(project)
                 .query(ROW)
-                .single();
+                .optional();
     }
 
     /** The project's latest decision, if that was to cancel it. A project that is running has been reopened since. */
     public Optional<GateDecision> cancellation(UUID project) {
-        return of(project).stream().reduce((earlier, later) -> later).filter(it -> it.outcome() == GateOutcome.KILL);
+        return latest(project).filter(it -> it.outcome() == GateOutcome.KILL);
     }
 
     /** Whether the council has rejected the project and has not approved it since. */

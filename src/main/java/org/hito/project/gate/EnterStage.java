@@ -2,15 +2,19 @@ package org.hito.project.gate;
 
 import java.util.UUID;
 import org.hito.audit.Trail;
+import org.hito.project.assessment.GateDecision;
 import org.hito.project.assessment.GateDecisions;
+import org.hito.project.register.Gate;
+import org.hito.project.register.GateOutcome;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectTrail;
 import org.hito.project.register.Projects;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Begins a stage, or takes it up again after a gate has sent the project back. */
+/** Moves a project to the stage that its process model has reached. */
 @Component
 public class EnterStage {
 
@@ -26,17 +30,19 @@ public class EnterStage {
 
     /** What work the stage asks for; a new idea and a reopened project go straight to the gate. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public Work execute(UUID id) {
-        if (decisions.cancellation(id).isPresent()) {
+    public Work execute(UUID id, @Nullable Gate gate) {
+        GateDecision latest = decisions.latest(id).orElse(null);
+        if (latest != null && latest.outcome() == GateOutcome.KILL) {
             return Work.NONE;
         }
-        Project project = projects.get(id);
+        Gate approved = latest != null && latest.outcome() == GateOutcome.GO ? latest.gate() : null;
+        Project project = projects.enter(id, gate, approved);
         trail.record(ProjectTrail.of(project, "project.stage-entered")
                 .with("stage", project.stage().name())
                 .with("gate", project.gate().name())
                 .with("again", project.recycled()));
         return switch (project.gate()) {
-            case G0 -> project.recycled() ? Work.REVISE_IDEA : Work.NONE;
+            case G0 -> latest == null ? Work.NONE : Work.REVISE_IDEA;
             case G1 -> Work.SCREEN_PROJECT;
             case G2 -> Work.FORMULATE_PROJECT;
             case G3 -> Work.REPORT_PROGRESS;

@@ -40,13 +40,16 @@ record Course(
         };
     }
 
-    /** @param cycle the execution goes on before the same gate */
-    Course passed(boolean cycle) {
-        return new Course(cycle ? gate : gate.after(), status, false, heldUntil, endedAt);
+    Course passed() {
+        return new Course(gate, status, false, heldUntil, endedAt);
     }
 
     Course sentBack() {
-        return new Course(gate.before(), status, true, heldUntil, endedAt);
+        return new Course(gate, status, true, heldUntil, endedAt);
+    }
+
+    Course at(Gate next) {
+        return new Course(next, status, recycled, heldUntil, endedAt);
     }
 
     Course held(@Nullable LocalDate until) {

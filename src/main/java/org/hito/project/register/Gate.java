@@ -18,7 +18,6 @@ public enum Gate {
         return stage;
     }
 
-    /** The gate to which a project is sent back from here; an idea stays one. */
     Gate before() {
         return this == G0 ? G0 : values()[ordinal() - 1];
     }

@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -22,8 +23,8 @@ import org.springframework.data.relational.core.mapping.MappedCollection;
 import org.springframework.data.relational.core.mapping.Table;
 
 /**
- * A project of an initiative. It moves by gate decisions only, and a decision to go on is what releases money: the part of
- * the stage that it opens.
+ * A project of an initiative. The process model chooses its next stage, but cannot take it past a gate without a decision to go on.
+ * That decision also releases the money for the next stage.
  */
 @Table("project")
 public class Project {
@@ -186,10 +187,30 @@ public class Project {
             course = course.closed(at);
             return Turn.of(GateOutcome.GO);
         }
-        boolean cycle = gate() == Gate.G3 && deliverables.stream().anyMatch(Deliverable::open);
+        boolean cycle = needsAnotherCycle();
         BigDecimal released = release(course.pays(cycle), at);
-        course = course.passed(cycle);
+        course = course.passed();
         return new Turn(cycle ? Turn.CYCLE : GateOutcome.GO.name(), released);
+    }
+
+    private boolean needsAnotherCycle() {
+        return gate() == Gate.G3 && deliverables.stream().anyMatch(Deliverable::open);
+    }
+
+    /**
+     * Enters the stage that ends at a gate.
+     *
+     * @param chosen null if the model names no gate, which earlier releases allowed; the standard order then applies
+     * @param approved whether the latest decision was to go on from the current gate
+     */
+    void enter(@Nullable Gate chosen, boolean approved) {
+        course.mustBe(ProjectStatus.ACTIVE);
+        Gate furthest = approved && !needsAnotherCycle() ? gate().after() : gate();
+        Gate next = Objects.requireNonNullElse(chosen, recycled() ? gate().before() : furthest);
+        if (next.compareTo(furthest) > 0) {
+            throw new IllegalStateException("The model leads to gate " + next + " before " + furthest + " is passed");
+        }
+        course = course.at(next);
     }
 
     private BigDecimal release(Purpose purpose, Instant at) {

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.springframework.data.jdbc.repository.query.Modifying;
 import org.springframework.data.jdbc.repository.query.Query;
 import org.springframework.data.repository.ListCrudRepository;
 
@@ -11,6 +12,10 @@ public interface ProjectRepository extends ListCrudRepository<Project, UUID> {
 
     @Query("SELECT id FROM project WHERE id = :id FOR UPDATE")
     Optional<UUID> lock(UUID id);
+
+    @Modifying
+    @Query("UPDATE project SET gate = :gate, version = version + 1 WHERE id = :id AND gate <> :gate")
+    void updateGate(UUID id, Gate gate);
 
     /** What a project is called. */
     record Named(UUID id, String name) {}

@@ -14,6 +14,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.platform.NotFound;
 import org.hito.platform.ReadOnce;
 import org.hito.workflow.task.ProjectNames;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -104,6 +105,19 @@ public class Projects implements ProjectNames {
         T result = change.apply(project);
         repository.save(project);
         return result;
+    }
+
+    /**
+     * Moves a project to a stage; see {@link Project#enter}. Only the gate is written, because saving would rewrite all the project's lists.
+     *
+     * @param approved the gate of the latest decision if that was to go on, and otherwise null
+     */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public Project enter(UUID id, @Nullable Gate chosen, @Nullable Gate approved) {
+        Project project = get(id);
+        project.enter(chosen, project.gate() == approved);
+        repository.updateGate(id, project.gate());
+        return project;
     }
 
     /** The project with its row locked, while its initiative is at work. */

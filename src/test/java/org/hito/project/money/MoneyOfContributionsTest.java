@@ -84,7 +84,7 @@ class MoneyOfContributionsTest {
                                                 BigDecimal.ONE)),
                                 stage.director())
                         .id()));
-        change(it -> it.decide(GateOutcome.GO, null, true, NOW));
+        pass(Gate.G0, Gate.G1);
     }
 
     @Test
@@ -152,7 +152,7 @@ class MoneyOfContributionsTest {
     void the_only_contribution_of_a_firm_stays_from_the_assessment_on() {
         String only = promised("Telares Uno", "FIRM");
         String other = promised("Universidad", "ACADEMIA");
-        change(it -> it.decide(GateOutcome.GO, null, true, NOW));
+        pass(Gate.G1, Gate.G2);
         change(it -> it.formulate(new Formulation(
                 List.of(Deliverable.planned("d", "o", LocalDate.of(2030, 1, 1), LocalDate.of(2030, 2, 1))),
                 List.of(BudgetPart.planned(Purpose.EXECUTION, "uno", BigDecimal.TEN)),
@@ -165,10 +165,15 @@ class MoneyOfContributionsTest {
 
         withdraw(200, other);
         withdraw(409, only);
-        change(it -> it.decide(GateOutcome.GO, null, true, NOW));
+        pass(Gate.G2, Gate.G3);
         withdraw(409, only);
         promised("Telares Dos", "FIRM");
         withdraw(200, only);
+    }
+
+    private void pass(Gate gate, Gate next) {
+        change(it -> it.decide(GateOutcome.GO, null, true, NOW));
+        scene.inTransaction(() -> projects.enter(project, next, gate));
     }
 
     private void change(Consumer<Project> change) {

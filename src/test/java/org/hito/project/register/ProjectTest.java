@@ -44,6 +44,17 @@ class ProjectTest {
     }
 
     @Test
+    void cannotBeLedPastAGateThatItHasNotPassed() {
+        Project project = proposed();
+        assertThatThrownBy(() -> project.enter(Gate.G1, false)).hasMessageContaining("before G0 is passed");
+
+        project.decide(GateOutcome.GO, null, true, NOW);
+
+        assertThatThrownBy(() -> project.enter(Gate.G2, true)).hasMessageContaining("before G1 is passed");
+        assertThat(project.gate()).isEqualTo(Gate.G0);
+    }
+
+    @Test
     void leavesUnreleasedWhatAnEarlyEndDoesNotNeed() {
         Project project = proposed();
         decided(project, GateOutcome.GO, GateOutcome.GO);
@@ -159,12 +170,20 @@ class ProjectTest {
 
     private static void decided(Project project, GateOutcome... outcomes) {
         for (GateOutcome outcome : outcomes) {
-            project.decide(outcome, null, true, NOW);
+            decideAndMove(project, outcome);
         }
     }
 
     private static Turn go(Project project) {
-        return project.decide(GateOutcome.GO, null, true, NOW);
+        return decideAndMove(project, GateOutcome.GO);
+    }
+
+    private static Turn decideAndMove(Project project, GateOutcome outcome) {
+        Turn turn = project.decide(outcome, null, true, NOW);
+        if (project.running()) {
+            project.enter(null, outcome == GateOutcome.GO);
+        }
+        return turn;
     }
 
     private static Progress done() {

@@ -1,12 +1,14 @@
 package org.hito.project.gate.process;
 
+import java.util.Arrays;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.project.gate.EnterStage;
+import org.hito.project.register.Gate;
 import org.hito.project.register.process.ProjectKey;
 import org.springframework.stereotype.Component;
 
-/** Enters the stage and tells the gateway which work it asks for. */
+/** Enters the stage whose gate the calling model names, and sets the work that the stage asks for. */
 @Component
 class EnterStageDelegate implements JavaDelegate {
 
@@ -18,7 +20,12 @@ class EnterStageDelegate implements JavaDelegate {
 
     @Override
     public void execute(DelegateExecution execution) {
+        Object named = execution.getVariable("gate");
+        Gate gate = Arrays.stream(Gate.values())
+                .filter(it -> it.name().equals(named))
+                .findFirst()
+                .orElse(null);
         execution.setVariable(
-                "work", enterStage.execute(ProjectKey.of(execution)).name());
+                "work", enterStage.execute(ProjectKey.of(execution), gate).name());
     }
 }
