@@ -362,6 +362,7 @@ class SpoiledRecordsIT {
             business_market_step | help_name = 'Nada', evidence = 'Nada' | true | market-step shown
             council_round_seat | substitute = holder | round IN (SELECT id FROM council_round WHERE status = 'CLOSED') | roll seatSubstitutes
             operation_paper | kind = 'REPORT' | kind = 'PLAN' AND item IS NOT NULL | year-paper papers
+            operation_year | periods = 2 | periods = 4 | operation-year reportingPeriods
             operation_year | rests = NOT rests | status <> 'CLOSED' | operation-year status
             operation_year | reported = reported + 1 | status = 'CLOSED' | operation-year quartersReported
             operation_founding | done_at = opened_at + interval '1 day' | done_at IS NULL OR done_at < opened_at + interval '1 second' | initiative foundedAt

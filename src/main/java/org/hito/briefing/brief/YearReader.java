@@ -107,7 +107,7 @@ class YearReader implements SubmissionReader {
                                 year.awaited(it).stream().map(YearAction::name).collect(Collectors.joining("; "))),
                         texts.labelled("operation.progress", it.progress() + " %"),
                         Objects.toString(it.note(), "")));
-        year.quarters().forEach(it -> values.add(texts.get("operation.quarter." + it.quarter()), it.summary()));
+        year.quarters().forEach(it -> values.add(texts.get(it.textKey()), it.summary()));
         year.factors()
                 .forEach(it -> values.addRow(
                         texts.get("operation.factors"),

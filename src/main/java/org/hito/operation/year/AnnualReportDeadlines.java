@@ -34,7 +34,7 @@ class AnnualReportDeadlines implements DeadlineSource {
     public String rows() {
         return """
                 SELECT y.id, due.day, y.year::text AS title, y.initiative, '/initiatives/' || y.initiative || '/years/' || y.year AS path,
-                  y.first_quarter + y.reported > 4 AS has_task
+                  ceil(y.first_quarter * y.periods / 4.0) + y.reported > y.periods AS has_task
                 FROM unnest(:reportYears::int[], :reportDays::date[]) AS due (year, day)
                 CROSS JOIN LATERAL (SELECT * FROM operation_year WHERE year = due.year AND status = 'APPROVED' OFFSET 0) y
                 """;

@@ -101,7 +101,8 @@ public class ReadYear {
         told.stream()
                 .filter(it -> it.form().equals("report-quarter"))
                 .forEach(it -> quarters.add(new YearView.Quarter(
-                        year.firstQuarter() + quarters.size(),
+                        year.period(quarters.size()).number(),
+                        year.periods(),
                         it.data().path("summary").asString(""),
                         calendar.dayOf(it.at()))));
         return quarters;

@@ -66,7 +66,16 @@ public class WorkYear {
                         .toList());
     }
 
-    /** @param told of each action, in the order of the plan; how many quarters are left to report on */
+    /** Sets the number of reporting periods of a year that is being planned. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void setPeriods(UUID id, int periods) {
+        if (years.get(id).periods() != periods) {
+            Year year = years.change(id, it -> it.withPeriods(periods));
+            trail.record(YearTrail.of(year, YearRecords.PERIODS_CHANGED).with(YearRecords.PERIODS, periods));
+        }
+    }
+
+    /** Records the progress of each action, given in the order of the plan. Returns the {@link ReportingPeriod#countdown}. */
     @Transactional(propagation = Propagation.MANDATORY)
     public int quarter(UUID id, List<Progress> told) {
         Year year = years.change(id, Year::quarterReported);
@@ -85,7 +94,7 @@ public class WorkYear {
             }
         }
         waiting.begun(year, begun);
-        return year.quartersLeft();
+        return year.period(year.reported() - 1).countdown();
     }
 
     /** The council lets the initiative go on: the next year begins. */

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number as in 2027
  * @param firstQuarter the first one that is reported on; those before it were over when the year began
- * @param reported how many quarters were reported on
+ * @param periods the number of reporting periods in the full year
+ * @param reported the number of progress reports submitted
  * @param rests whether its process waits with the initiative
  * @param goal what it is to achieve, or null while nobody has said
  * @param outcome what the council decided last: on the plan, then on the report
@@ -26,6 +27,7 @@ public record Year(
         int number,
         YearStatus status,
         int firstQuarter,
+        int periods,
         int reported,
         boolean rests,
         @Nullable String goal,
@@ -35,7 +37,6 @@ public record Year(
         @Nullable Instant approvedAt,
         @Nullable Instant closedAt) {
 
-    private static final int QUARTERS = 4;
     private static final int MONTHS = 3;
 
     /** @param today whose quarter is the first one, unless the year is still to come */
@@ -47,6 +48,7 @@ public record Year(
                 number,
                 YearStatus.PLANNING,
                 quarter,
+                ReportingPeriod.QUARTERS,
                 0,
                 false,
                 null,
@@ -122,17 +124,23 @@ public record Year(
         return status == YearStatus.REPORTED && outcome == Outcome.REJECTED;
     }
 
-    public int quartersLeft() {
-        return QUARTERS + 1 - firstQuarter - reported;
+    Year withPeriods(int perYear) {
+        mustBe(YearStatus.PLANNING);
+        return new Year(id, initiative, number, status, firstQuarter, perYear, reported, rests, goal, outcome, remarks, begunAt, approvedAt, closedAt);
     }
 
-    /** The quarter that is reported on next; the last one once all are. */
-    public int quarter() {
-        return Math.min(QUARTERS, firstQuarter + reported);
+    boolean hasUnreportedPeriods() {
+        return period(0).number() + reported <= periods;
     }
 
-    LocalDate endOfQuarter() {
-        return LocalDate.of(number, quarter() * MONTHS, 1).plusMonths(1).minusDays(1);
+    /** The period of the report that follows this many earlier ones. */
+    public ReportingPeriod period(int earlierReports) {
+        return ReportingPeriod.ofQuarter(firstQuarter, periods).plus(earlierReports);
+    }
+
+    /** The period to report on next, or the last one once all are reported. */
+    public ReportingPeriod nextPeriod() {
+        return period(reported);
     }
 
     public LocalDate first() {
@@ -164,6 +172,7 @@ public record Year(
                 number,
                 nowAt,
                 firstQuarter,
+                periods,
                 quartersReported,
                 resting,
                 whatFor,

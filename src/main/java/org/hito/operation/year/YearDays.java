@@ -30,8 +30,8 @@ public class YearDays {
         return switch (year.status()) {
             case PLANNING, REPORTED, CLOSED -> days.endOfWorkingDay(TO_PLAN, clock.instant());
             case APPROVED ->
-                year.quartersLeft() > 0
-                        ? days.endOfWorkingDay(AFTER_A_QUARTER, calendar.endOf(year.endOfQuarter()))
+                year.hasUnreportedPeriods()
+                        ? days.endOfWorkingDay(AFTER_A_QUARTER, calendar.endOf(year.nextPeriod().lastDay(year.number())))
                         : days.endOfWorkingDay(AFTER_THE_YEAR, calendar.endOf(year.last()));
         };
     }

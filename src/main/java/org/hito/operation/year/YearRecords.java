@@ -23,6 +23,9 @@ import org.springframework.stereotype.Component;
 @Component
 class YearRecords implements RecordDeclaration {
 
+    static final String PERIODS_CHANGED = "operation.year-periods-changed";
+    static final String PERIODS = "reportingPeriods";
+
     private static final String YEAR = "year";
     private static final String BEGUN = "operation.year-begun";
     private static final String HELD = "initiative.held";
@@ -67,7 +70,8 @@ class YearRecords implements RecordDeclaration {
                         "operation.year-begun",
                         "operation.year-closed",
                         "operation.year-decided",
-                        "operation.year-ended")
+                        "operation.year-ended",
+                        PERIODS_CHANGED)
                 .processes(READERS, "operating-year")
                 .otherLinks(YearRecords::links)
                 .comparedBy(this::comparisons));
@@ -92,6 +96,15 @@ class YearRecords implements RecordDeclaration {
                                 Match.LAST,
                                 years("SELECT initiative, year, first_quarter AS \"firstQuarter\" FROM operation_year"))
                         .since("firstQuarter"),
+                // A year has quarters unless an entry says otherwise.
+                new Comparison(
+                        "operation-year",
+                        Set.of(PERIODS_CHANGED),
+                        List.of(YEAR),
+                        List.of(PERIODS),
+                        Match.COPY,
+                        years("SELECT initiative, year, nullif(periods, 4) AS \"reportingPeriods\" FROM operation_year"),
+                        (event, value) -> "4".equals(String.valueOf(value)) ? null : value),
                 // while a year is planned its goal is what the form says
                 new Comparison(
                                 "operation-year",

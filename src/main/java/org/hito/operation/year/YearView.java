@@ -28,8 +28,18 @@ public record YearView(
         @Nullable List<Compared> compared,
         @Nullable End end) {
 
-    /** @param quarter 1 to 4 */
-    public record Quarter(int quarter, String summary, LocalDate on) {}
+    /**
+     * A progress report.
+     *
+     * @param quarter the number of its period
+     * @param periods the number of periods in the year; null in documents that were frozen when all years had quarters
+     */
+    public record Quarter(int quarter, @Nullable Integer periods, String summary, LocalDate on) {
+
+        public String textKey() {
+            return new ReportingPeriod(quarter, periods == null ? ReportingPeriod.QUARTERS : periods).textKey();
+        }
+    }
 
     /** @param rating GOOD, MIXED or POOR */
     public record Rated(Factor factor, String rating, String evidence) {

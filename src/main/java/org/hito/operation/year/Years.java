@@ -114,10 +114,11 @@ public class Years {
                 .single());
         jdbc.sql(
                         """
-                        UPDATE operation_year SET status = :status, reported = :reported, rests = :rests, goal = :goal,
+                        UPDATE operation_year SET status = :status, periods = :periods, reported = :reported, rests = :rests, goal = :goal,
                           outcome = :outcome, remarks = :remarks, approved_at = :approved, closed_at = :closed WHERE id = :id
                         """)
                 .param("status", year.status().name())
+                .param("periods", year.periods())
                 .param("reported", year.reported())
                 .param("rests", year.rests())
                 .param("goal", year.goal())

@@ -79,6 +79,11 @@ final class FlowIndex {
         return Objects.requireNonNull(nodes.get(id), id);
     }
 
+    /** See {@link StandardSteps#behaviour}. Empty if the id names no element. */
+    String behaviour(String id) {
+        return contains(id) ? StandardSteps.behaviour(node(id).element()) : "";
+    }
+
     List<String> starts(String scope) {
         return nodes.values().stream()
                 .filter(it -> it.element() instanceof StartEvent && it.scope().equals(scope))

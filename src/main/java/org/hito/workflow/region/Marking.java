@@ -1,6 +1,5 @@
 package org.hito.workflow.region;
 
-import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +23,14 @@ record Marking(List<String> tokens, Map<String, Optional<Object>> variables, Res
     /** A step with the variables that it has set. */
     record Result(String step, Map<String, Optional<Object>> values) {
         static final Result NONE = new Result("", Map.of());
+
+        Optional<Object> value(String variable) {
+            return values.getOrDefault(variable, Optional.empty());
+        }
+
+        boolean isNotApproved() {
+            return value("resolution").filter(it -> it.equals("RETURNED") || it.equals("REJECTED")).isPresent();
+        }
 
         /** The values that conditions choose by, in parentheses; empty if there are none. */
         String describeValues() {

@@ -20,11 +20,6 @@ import org.hito.workflow.region.Simulation.Succession;
 /** Simulates a changed model beside the shipped one. Every path must work, and must pass the standard steps in the standard order. */
 final class SimulationCheck {
 
-    /** This model decides the order of its stages itself, within the {@link ProjectRules}. */
-    private static final String PROJECT = "project-gating";
-
-    private static final Set<Object> NOT_APPROVED = Set.of("RETURNED", "REJECTED");
-
     private final String file;
     private final String process;
     private final Set<ModelFault> faults = new LinkedHashSet<>();
@@ -63,6 +58,8 @@ final class SimulationCheck {
     private void compare(Run changed, Run standard) {
         changed.index().nodes().forEach(it -> structure(changed.index(), it));
         faults.addAll(changed.report().faults());
+        faults.addAll(new ProjectRules(file, changed.index()).faults(process, changed.report().successions()));
+        faults.addAll(new YearRules(file, changed.index()).faults(process, changed.report().successions()));
         if (!faults.isEmpty()) {
             return;
         }
@@ -71,7 +68,8 @@ final class SimulationCheck {
         }
         unusedFlows(changed);
         standardSteps(changed, standard);
-        if (!process.equals(PROJECT)) {
+        // The project model decides the order of its stages itself.
+        if (!process.equals(ProjectRules.GATING)) {
             changed.report().successions().stream()
                     .filter(it -> !standard.report().successions().contains(it))
                     .filter(it -> it.next().isEmpty() || standard.steps().containsKey(it.next()))
@@ -137,10 +135,9 @@ final class SimulationCheck {
 
     /** No release ran such a path as drawn, because Hito enforces the vote. */
     private boolean overridesCouncil(Succession wrong) {
-        Optional<Object> resolution = wrong.previous().values().getOrDefault("resolution", Optional.empty());
         return process.equals(MethodCheck.LIFE)
-                ? resolution.filter(NOT_APPROVED::contains).isPresent()
-                : process.equals(MethodCheck.COUNCIL) && resolution.isEmpty();
+                ? wrong.previous().isNotApproved()
+                : process.equals(MethodCheck.COUNCIL) && wrong.previous().value("resolution").isEmpty();
     }
 
     private static String name(Run run, String id) {

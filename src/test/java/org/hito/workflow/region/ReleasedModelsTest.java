@@ -3,12 +3,16 @@ package org.hito.workflow.region;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.camunda.bpm.model.bpmn.Bpmn;
+import org.camunda.bpm.model.bpmn.instance.FlowElement;
 import org.hito.form.FormSchema;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +38,19 @@ class ReleasedModelsTest {
     }
 
     @Test
+    void eachReleasedFilePassesAloneAmongTodaysFiles() {
+        assertThat(released).isNotEmpty().allSatisfy((file, content) -> assertThat(faults(file, content)).isEmpty());
+    }
+
+    @Test
+    void everyReleasedElementKeepsItsIdAndScopeSoThatInstancesCanMigrate() {
+        assertThat(released.keySet())
+                .filteredOn(file -> file.endsWith(".bpmn"))
+                .isNotEmpty()
+                .allSatisfy(file -> assertThat(scopes(shipped.get(file))).containsAllEntriesOf(scopes(released.get(file))));
+    }
+
+    @Test
     void theListInTheJarMatchesTheReleasedFolder() {
         Map<String, Set<String>> fields = new TreeMap<>();
         released.forEach((file, content) -> {
@@ -44,7 +61,11 @@ class ReleasedModelsTest {
             }
         });
 
-        assertThat(ReleasedModels.load()).isEqualTo(new ReleasedModels(Vocabulary.of(released), fields));
+        ReleasedModels listed = ReleasedModels.load();
+        Vocabulary builtIn = Vocabulary.of(Map.of());
+
+        assertThat(listed.vocabulary().plus(builtIn)).isEqualTo(Vocabulary.of(released));
+        assertThat(listed).isEqualTo(new ReleasedModels(listed.vocabulary(), fields));
     }
 
     @Test
@@ -61,7 +82,7 @@ class ReleasedModelsTest {
         assertThat(faults(FORM, withField(released.get(FORM), "number")))
                 .singleElement()
                 .asString()
-                .contains("addedLater: was a textfield");
+                .contains("addedLater", "Keep its type");
     }
 
     @Test
@@ -70,7 +91,7 @@ class ReleasedModelsTest {
         byte[] copy = replaced(released.get(FORM), "\"record-commitments\"", "\"unreleased\"");
         shipped.put(file, withField(copy, "textfield"));
 
-        assertThat(faults(file, copy)).singleElement().asString().contains("addedLater: is gone");
+        assertThat(faults(file, copy)).singleElement().asString().contains("addedLater", "was removed");
     }
 
     @ParameterizedTest
@@ -83,11 +104,17 @@ class ReleasedModelsTest {
         assertThat(new String(released.get(file), UTF_8)).contains(name);
         shipped.replaceAll((any, content) -> replaced(content, name, successor));
 
-        assertThat(faults(file, released.get(file))).isEmpty();
+        // The simulation warns that the step differs from its successor.
+        assertThat(faults(file, released.get(file))).filteredOn(it -> !it.warning()).isEmpty();
     }
 
     private List<ModelFault> faults(String file, byte[] regional) {
         return new RegionModels(shipped, new TreeMap<>(Map.of(file, regional))).faults();
+    }
+
+    private static Map<String, String> scopes(byte[] model) {
+        return Bpmn.readModelFromStream(new ByteArrayInputStream(model)).getModelElementsByType(FlowElement.class).stream()
+                .collect(Collectors.toMap(FlowElement::getId, it -> it.getParentElement().getAttributeValue("id")));
     }
 
     private static byte[] withField(byte[] form, String type) {

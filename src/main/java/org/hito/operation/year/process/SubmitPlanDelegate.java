@@ -4,21 +4,27 @@ import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.operation.year.AskAboutYear;
+import org.hito.operation.year.WorkYear;
+import org.hito.workflow.region.ProgressReports;
 import org.springframework.stereotype.Component;
 
-/** Puts the plan before the council; the item is the business key of the approval that follows. */
+/** Takes the reporting periods from the model and submits the plan. The item is the business key of the approval that follows. */
 @Component
 class SubmitPlanDelegate implements JavaDelegate {
 
     private final AskAboutYear ask;
+    private final WorkYear work;
 
-    SubmitPlanDelegate(AskAboutYear ask) {
+    SubmitPlanDelegate(AskAboutYear ask, WorkYear work) {
         this.ask = ask;
+        this.work = work;
     }
 
     @Override
     public void execute(DelegateExecution execution) {
-        UUID item = ask.planItem(UUID.fromString(execution.getProcessBusinessKey()));
+        UUID year = UUID.fromString(execution.getProcessBusinessKey());
+        work.setPeriods(year, ProgressReports.perYear(execution.getBpmnModelInstance()));
+        UUID item = ask.planItem(year);
         execution.setVariable("itemId", item.toString());
     }
 }

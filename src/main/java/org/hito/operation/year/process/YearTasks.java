@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.initiative.TeamRole;
+import org.hito.operation.year.ReportingPeriod;
 import org.hito.operation.year.Year;
 import org.hito.operation.year.YearDays;
 import org.hito.operation.year.YearModel;
@@ -100,11 +101,11 @@ class YearTasks implements TaskScopes, TaskSubjects {
 
     private String said(Year year, @Nullable Integer before) {
         Locale language = LocaleContextHolder.getLocale();
-        int quarter = before == null ? year.quarter() : year.firstQuarter() + before;
+        ReportingPeriod period = before == null ? year.nextPeriod() : year.period(before);
         return texts.getMessage(
-                "operation.quarter.of",
+                "operation.period.of",
                 new Object[] {
-                    texts.getMessage("operation.quarter." + quarter, null, language), String.valueOf(year.number())
+                    texts.getMessage(period.textKey(), null, language), String.valueOf(year.number())
                 },
                 language);
     }
