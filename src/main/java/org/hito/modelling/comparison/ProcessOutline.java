@@ -159,7 +159,10 @@ final class ProcessOutline {
         if (isDefault(source, flow)) {
             text = wording.text("flow.otherwise", text);
         }
-        values.computeIfPresent("name", (key, name) -> wording.translate(process + "." + flow.getAttribute("id"), name));
+        String label = values.remove("name");
+        if (label != null) {
+            text = wording.translate(process + "." + flow.getAttribute("id"), label) + ": " + text;
+        }
         return values.isEmpty() ? text : text + " (" + String.join(", ", values.values()) + ")";
     }
 

@@ -54,7 +54,8 @@ final class TableOutline {
     }
 
     private String result(String value) {
-        return wording.messageOr("reason." + decision + "." + value, wording.value(value));
+        String prefix = decision.equals("gate-criteria") ? "project.criterion." : "reason." + decision + ".";
+        return wording.messageOr(prefix + value, wording.textOr("result." + value, wording.value(value)));
     }
 
     private List<Part> rules() {
@@ -87,7 +88,7 @@ final class TableOutline {
                     "cell." + columnId(columns.get(i)),
                     wording.text("cell." + kind, heading(columns.get(i))),
                     cell,
-                    new ExpressionWording(wording).cell(cell));
+                    kind.equals("output") ? result(cell.replaceFirst("^\"([^\"]*)\"$", "$1")) : new ExpressionWording(wording).cell(cell));
         }
     }
 
@@ -109,10 +110,11 @@ final class TableOutline {
         return column.hasAttribute("id") ? column.getAttribute("id") : values(column).toString();
     }
 
-    private static String heading(Element column) {
+    private String heading(Element column) {
         return Stream.of(column.getAttribute("label"), column.getAttribute("name"))
                 .filter(it -> !it.isBlank())
                 .findFirst()
+                .map(it -> wording.translate(decision + "." + columnId(column), it))
                 .orElseGet(() -> values(column).getOrDefault("inputExpression.text", ""));
     }
 
