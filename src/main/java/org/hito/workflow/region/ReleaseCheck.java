@@ -32,7 +32,7 @@ final class ReleaseCheck {
         if (faults.stream().allMatch(ModelFault::warning)) {
             guarded("i18n", () -> EnglishOfRegion.check(own, all, faults));
         }
-        return faults;
+        return faults.stream().distinct().toList();
     }
 
     /** Camunda's model API fails on a missing reference only when the reference is read. */

@@ -34,9 +34,10 @@ final class Simulation {
 
     /**
      * @param visited the ids of the elements and flows that a token has passed
+     * @param waits the other elements at which a token rests, each with the standard step before it
      * @param endless an element from which the process cannot end, unless an event subprocess cancels it
      */
-    record Report(Set<ModelFault> faults, Set<String> visited, Set<Succession> successions, Optional<String> endless) {}
+    record Report(Set<ModelFault> faults, Set<String> visited, Set<Succession> successions, Set<Succession> waits, Optional<String> endless) {}
 
     private final String file;
     private final FlowIndex index;
@@ -45,6 +46,7 @@ final class Simulation {
     private final Set<ModelFault> faults = new LinkedHashSet<>();
     private final Set<String> visited = new HashSet<>();
     private final Set<Succession> successions = new LinkedHashSet<>();
+    private final Set<Succession> waits = new LinkedHashSet<>();
     private final Map<Marking, List<Marking>> predecessors = new LinkedHashMap<>();
     private final Map<List<String>, Boolean> reaches = new HashMap<>();
     private final Deque<Marking> pending = new ArrayDeque<>();
@@ -70,7 +72,7 @@ final class Simulation {
                 break;
             }
         }
-        return new Report(faults, visited, successions, endless());
+        return new Report(faults, visited, successions, waits, endless());
     }
 
     /** Forgets the variables that nothing reads any more, so that paths merge again. Returns the state's predecessors. */
@@ -133,6 +135,9 @@ final class Simulation {
             return Stream.of(rest.plus(index.starts(id)));
         }
         if (!standardSteps.contains(id)) {
+            if (StandardSteps.waits(node.element()) && !(node.element() instanceof EventBasedGateway)) {
+                waits.add(new Succession(state.last(), id));
+            }
             return variables.results(id).flatMap(it -> leave(rest.set(it), node));
         }
         if (!(node.element() instanceof StartEvent)) {

@@ -68,6 +68,7 @@ final class SimulationCheck {
         }
         unusedFlows(changed);
         standardSteps(changed, standard);
+        waits(changed, standard);
         // The project model decides the order of its stages itself.
         if (!process.equals(ProjectRules.GATING)) {
             changed.report().successions().stream()
@@ -112,6 +113,15 @@ final class SimulationCheck {
         changed.steps().keySet().stream()
                 .filter(it -> !standard.steps().containsKey(it))
                 .forEach(it -> faults.add(ModelFault.warning(file, it, "standard-step-misplaced")));
+    }
+
+    private void waits(Run changed, Run standard) {
+        if (standard.steps().isEmpty()) {
+            return;
+        }
+        for (Succession wait : changed.report().waits()) {
+            WaitRules.objection(process, changed.index(), wait.previous()).ifPresent(key -> faults.add(ModelFault.warning(file, wait.next(), key)));
+        }
     }
 
     private void wrongOrder(Succession wrong, Run standard) {

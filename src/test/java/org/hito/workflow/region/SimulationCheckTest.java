@@ -185,6 +185,20 @@ class SimulationCheckTest {
         });
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "creation/phase-strategy, StartEvent_PhaseStarted, ServiceTask_EnterPhase, wait-before-entry",
+        "operation/operating-year, ServiceTask_SubmitPlan, CallActivity_ApprovePlan, wait-after-submission",
+        "creation/initiative-lifecycle, Gateway_StrategyResolution, EndEvent_StrategyRejected, wait-after-end",
+        "council/council-approval, ServiceTask_OpenRound, Gateway_Choosing, process-not-extensible"
+    })
+    void nothing_waits_where_the_records_have_moved_on(String path, String source, String target, String problem) {
+        Redrawing model = new Redrawing(path);
+        model.insert(model.flow(source, target), model.timer(IntermediateCatchEvent.class));
+
+        assertThat(keys(model)).containsExactly(problem);
+    }
+
     private SequenceFlow afterQuestion() {
         return phase.insert(phase.after(STEP), phase.step("ask"));
     }

@@ -1,0 +1,39 @@
+package org.hito.workflow.region;
+
+import org.camunda.bpm.model.bpmn.instance.SubProcess;
+import java.util.Optional;
+import java.util.Set;
+import org.hito.workflow.region.Marking.Result;
+
+/** Where a model must not add a task, a timer or an external task, because Hito's records and the process would disagree meanwhile. */
+final class WaitRules {
+
+    /** These open a matter that the next step takes to a council. */
+    private static final Set<String> SUBMISSIONS = Set.of("${submitPlanDelegate}", "report-year");
+
+    private WaitRules() {}
+
+    /** The key of the message that forbids waiting after this result of a standard step, if any. */
+    static Optional<String> objection(String process, FlowIndex index, Result last) {
+        if (!TaskAssignment.isExtensible(process)) {
+            return Optional.of("process-not-extensible");
+        }
+        if (last.equals(Result.NONE)) {
+            return Optional.empty();
+        }
+        if (last.step().isEmpty()) {
+            return Optional.of("wait-before-entry").filter(it -> process.startsWith(MethodCheck.PHASE) || process.equals("project-stage"));
+        }
+        String step = index.behaviour(last.step());
+        if (SUBMISSIONS.contains(step) || is(last, "advised", true) || is(last, "decider", "COUNCIL") || is(last, "decider", "ADVISED")) {
+            return Optional.of("wait-after-submission");
+        }
+        boolean ended = step.equals("close-in-order") || process.equals(MethodCheck.LIFE) && is(last, "resolution", "REJECTED");
+        boolean heldOrWithdrawn = index.node(last.step()).element().getParentElement() instanceof SubProcess parent && parent.triggeredByEvent();
+        return Optional.of("wait-after-end").filter(it -> ended || heldOrWithdrawn);
+    }
+
+    private static boolean is(Result result, String variable, Object value) {
+        return result.value(variable).filter(value::equals).isPresent();
+    }
+}
