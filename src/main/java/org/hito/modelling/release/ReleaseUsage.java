@@ -1,5 +1,6 @@
 package org.hito.modelling.release;
 
+import org.hito.workflow.engine.Deployments;
 import java.text.Collator;
 import java.util.Comparator;
 import java.util.List;
@@ -36,12 +37,14 @@ public class ReleaseUsage {
     private final ModelReleases releases;
     private final Models models;
     private final JdbcClient jdbc;
+    private final Deployments engine;
 
-    ReleaseUsage(ModelUsage instances, ModelReleases releases, Models models, JdbcClient jdbc) {
+    ReleaseUsage(ModelUsage instances, ModelReleases releases, Models models, JdbcClient jdbc, Deployments engine) {
         this.instances = instances;
         this.releases = releases;
         this.models = models;
         this.jdbc = jdbc;
+        this.engine = engine;
     }
 
     public int count(ModelRelease release) {
@@ -54,6 +57,13 @@ public class ReleaseUsage {
                 .param(initiativesOn(release).toArray(UUID[]::new))
                 .query(Rows.of(NamedInitiative.class))
                 .list();
+    }
+
+    /** The releases with work that can be migrated. After an upgrade, these include the active one. */
+    public List<ModelRelease> withOutdatedWork() {
+        String latest = engine.latest().orElseThrow().id();
+        Set<String> outdated = usage().stream().map(Usage::deployment).filter(it -> !it.equals(latest)).collect(Collectors.toSet());
+        return releases.all().stream().filter(it -> releases.deployments(it.id()).stream().anyMatch(outdated::contains)).toList();
     }
 
     /** The processes of the active release, sorted by name. */
@@ -81,7 +91,11 @@ public class ReleaseUsage {
     }
 
     private Set<UUID> matching(Predicate<Usage> condition) {
-        return ReadOnce.read(new AllUsage(), instances::usage).stream()
+        return usage().stream()
                 .filter(condition).flatMap(it -> it.initiatives().stream()).collect(Collectors.toSet());
+    }
+
+    private List<Usage> usage() {
+        return ReadOnce.read(new AllUsage(), instances::usage);
     }
 }

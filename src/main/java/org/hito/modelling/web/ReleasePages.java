@@ -1,5 +1,9 @@
 package org.hito.modelling.web;
 
+import org.hito.modelling.release.ReleaseStatus;
+import java.util.List;
+import org.hito.identity.Role;
+import org.hito.identity.People;
 import java.util.Locale;
 import org.hito.command.Commands;
 import org.hito.modelling.release.ApprovalSetting;
@@ -29,13 +33,15 @@ class ReleasePages {
     private final ReleaseUsage usage;
     private final ApprovalSetting approval;
     private final Commands commands;
+    private final People people;
 
-    ReleasePages(ModelReleases releases, ReleaseViews views, ReleaseUsage usage, ApprovalSetting approval, Commands commands) {
+    ReleasePages(ModelReleases releases, ReleaseViews views, ReleaseUsage usage, ApprovalSetting approval, Commands commands, People people) {
         this.releases = releases;
         this.views = views;
         this.usage = usage;
         this.approval = approval;
         this.commands = commands;
+        this.people = people;
     }
 
     @GetMapping("/model-releases")
@@ -57,10 +63,19 @@ class ReleasePages {
                 .addAttribute("details", details)
                 .addAttribute("base", release.base() == null ? null : releases.get(release.base()))
                 .addAttribute("problemsByFile", FileProblems.of(details.problems()))
+                .addAttribute("toMigrate", toMigrate(release))
                 .addAttribute("mayEdit", releases.mayEdit(release).isGranted())
                 .addAttribute("initiatives", PageOf.of(usage.initiatives(release), after, PageLimit.of(null), ReleaseUsage.NamedInitiative::id));
         describeUploads(model);
         return "modelling/release";
+    }
+
+    /** The page of the active release offers every migration, because that is the next step after an activation. */
+    private List<ModelRelease> toMigrate(ModelRelease shown) {
+        if (shown.activatedAt() == null || !people.current().has(Role.ADMINISTRATOR)) {
+            return List.of();
+        }
+        return usage.withOutdatedWork().stream().filter(it -> shown.status() == ReleaseStatus.ACTIVE || it.equals(shown)).toList();
     }
 
     private static void describeUploads(Model model) {

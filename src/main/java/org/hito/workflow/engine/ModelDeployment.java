@@ -39,8 +39,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Deploys everything in {@code bpmn/} and {@code forms/}, and what a region has of its own, together whenever anything of it has changed, before the first web
- * request: forms and decisions are bound to the deployment of their process, so a part of it would be a broken whole.
+ * Deploys the shipped files and the chamber's own, at a start if they have changed and at each activation. They are always deployed
+ * together, because forms and decisions are bound to the deployment of their process.
  */
 @Component
 public class ModelDeployment implements SmartLifecycle {

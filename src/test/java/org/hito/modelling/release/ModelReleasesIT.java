@@ -75,6 +75,7 @@ class ModelReleasesIT extends ReleaseTestBase {
         assertThat(listed.path("status").asString()).isEqualTo("SUPERSEDED");
         assertThat(listed.path("initiatives").asInt()).isOne();
         assertThat(page("/model-releases/" + draft.path("id").asString())).contains(creation.initiative(onUpload).name(), "Volver a esta versión");
+        assertThat(page(standard.path())).contains(draft.path("id").asString() + "/migration");
         assertThat(page("/model-releases")).contains(standard.path(), MODEL);
         assertThat(records.compare()).noneMatch(it -> it.kind().startsWith("model"));
     }
