@@ -18,10 +18,10 @@ import org.springframework.stereotype.Component;
 @Component
 class ReleaseRecords implements RecordDeclaration {
 
-    static final String EDITED = "model-release.edited";
-    static final String ACTIVATED_WITHOUT_VOTE = "model-release.activated-without-vote";
-    static final String ACTIVATED_AT_START = "model-release.activated-at-start";
-    static final String DEPLOYED = "model-release.deployed";
+    static final String EDITED = "model.release-edited";
+    static final String ACTIVATED_WITHOUT_VOTE = "model.release-activated-without-vote";
+    static final String ACTIVATED_AT_START = "model.release-activated-at-start";
+    static final String DEPLOYED = "model.release-deployed";
 
     private static final String NAME = "model-release";
     private static final String PAGE = "/model-releases/{id}";
