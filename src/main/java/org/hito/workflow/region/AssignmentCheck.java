@@ -24,8 +24,6 @@ public final class AssignmentCheck {
 
     private static final Pattern GROUP_KEY = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,39}");
 
-    private static final Set<String> TEAM = Set.of("director", "professional", "secretary");
-
     /** The rules on conflicts of interest choose who fills in these forms. */
     private static final Set<String> GATE_DECISIONS = Set.of("decide-gate", "decide-unmet");
 
@@ -74,13 +72,13 @@ public final class AssignmentCheck {
         }
     }
 
-    /** The standard forms of the founding, the year and projects read and change records that only the team may see. */
+    /** The standard forms of the founding, the year and projects need the permissions of their standard roles. */
     private static void checkTeamSteps(String file, BpmnModelInstance model, BpmnModelInstance standard, List<ModelFault> faults) {
         Map<String, Set<String>> rolesByForm = new HashMap<>();
         standard.getModelElementsByType(UserTask.class).stream()
                 .map(TaskAssignment::of)
                 .filter(it -> !GATE_DECISIONS.contains(it.form()))
-                .forEach(it -> rolesByForm.computeIfAbsent(it.form(), form -> new TreeSet<>(TEAM)).addAll(it.groups()));
+                .forEach(it -> rolesByForm.computeIfAbsent(it.form(), form -> new TreeSet<>()).addAll(it.groups()));
         for (UserTask task : model.getModelElementsByType(UserTask.class)) {
             TaskAssignment assignment = TaskAssignment.of(task);
             Set<String> roles = rolesByForm.get(assignment.form());

@@ -245,7 +245,7 @@ class ChamberStepsIT extends ReleaseTestBase {
         assertThat(creation.trail(stage)).doesNotContain("initiative.delayed").filteredOn(TaskRecords.REMINDED::equals).hasSize(2);
     }
 
-    /** The lawyer is in no team, and also gets the standard steps of creation. The secretary gets the other standard steps. */
+    /** The lawyer is in no team, and also gets the standard steps of creation. */
     @Test
     void anOutsiderCompletesStepsInEveryExtensibleProcess() {
         Map<String, String> places = Map.of(
@@ -261,15 +261,14 @@ class ChamberStepsIT extends ReleaseTestBase {
                 "project/project-gate", "StartEvent_GateReached");
         Map<String, String> files = new TreeMap<>();
         places.forEach((process, after) -> files.putAll(new ChangedProcess(process).step(after, "review-" + process.split("/")[1], assignee()).files()));
-        files.replaceAll((name, text) -> name.endsWith("project-gate.bpmn") ? text : text.replaceAll("camunda:candidateGroups=\"[^\"]*\"", name.contains("/creation/") ? assignee() : groups("secretary")));
+        files.replaceAll((name, text) -> !name.contains("/creation/") ? text : text.replaceAll("camunda:candidateGroups=\"[^\"]*\"", assignee()));
         activate(files);
         Stage stage = creation.registered();
-        List<Stage> workers = List.of(stage, by(creation.member(stage, "SECRETARY"), stage), by(lawyer, stage));
         Set<String> reviewed = new TreeSet<>();
         boolean proposed = false;
         for (int i = 0; i < 200 && creation.trail(stage).stream().filter("operation.year-begun"::equals).count() < 2; i++) {
             clock.advance(Duration.ofMinutes(1));
-            Stage worker = workers.stream().filter(it -> !creation.open(it).isEmpty()).findFirst().orElse(stage);
+            Stage worker = creation.open(stage).isEmpty() ? by(lawyer, stage) : stage;
             List<TaskView> open = creation.open(worker);
             if (open.isEmpty()) {
                 creation.council(stage, Vote.APPROVE);
