@@ -33,6 +33,8 @@ class ComparedColumnsTest {
             inbox_comment | subject_kind subject subject_title text author
             inbox_group | key name members deleted
             inbox_todo | title details assignee due done created_by
+            inbox_waiver | element step grounds at
+            engine_migration | process source version at
             council_agreed_task | minutes body point ordinal text person name asked due agreed_at status told settled_by settled_at
             council_ballot | withdrawn_at chosen
             council_chair | seat round until

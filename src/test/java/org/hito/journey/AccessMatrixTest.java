@@ -187,9 +187,10 @@ class AccessMatrixTest {
         List<String> wrong = new ArrayList<>();
         for (String stranger : List.of("advisor9", "admin")) {
             for (Endpoint endpoint : endpoints()) {
-                // Administrators know its name, and say who directs it.
+                // Administrators know its name, say who directs it, and migrate it.
                 boolean nameOnly = stranger.equals("admin")
                         && (endpoint.toString().equals("GET /api/initiatives/{id}")
+                                || endpoint.path.startsWith("/api/initiatives/{id}/migration")
                                 || endpoint.path.startsWith("/api/initiatives/{id}/direction"));
                 if (endpoint.path.startsWith("/api/initiatives/{") && !nameOnly) {
                     int status = client.ask(stranger, endpoint.method, endpoint.with(initiative).path)

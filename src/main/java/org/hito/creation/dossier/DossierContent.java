@@ -30,6 +30,7 @@ public class DossierContent {
     private final Documents documents;
     private final Directions directions;
     private final JsonMapper json;
+    private final DossierWaivers waivers;
 
     DossierContent(
             Dossiers dossiers,
@@ -39,7 +40,7 @@ public class DossierContent {
             DossierOpinions opinions,
             Documents documents,
             Directions directions,
-            JsonMapper json) {
+            JsonMapper json, DossierWaivers waivers) {
         this.dossiers = dossiers;
         this.registrations = registrations;
         this.checks = checks;
@@ -48,6 +49,7 @@ public class DossierContent {
         this.documents = documents;
         this.directions = directions;
         this.json = json;
+        this.waivers = waivers;
     }
 
     /** @param round number of the submission that it is for */
@@ -83,6 +85,10 @@ public class DossierContent {
         ArrayNode heard = opinions.of(initiative.id(), phase);
         if (!heard.isEmpty()) {
             content.set("opinions", heard);
+        }
+        List<DossierView.WaivedStep> waived = waivers.of(initiative.id(), phase, round);
+        if (!waived.isEmpty()) {
+            content.set("waivers", json.valueToTree(waived));
         }
         return content;
     }

@@ -1,5 +1,6 @@
 package org.hito.creation.dossier;
 
+import java.util.UUID;
 import java.time.Instant;
 import java.util.List;
 import org.hito.creation.check.PhaseCheck;
@@ -22,10 +23,11 @@ public record DossierView(
         List<Section> sections,
         List<Check> checks,
         List<Remark> remarks,
-        List<Consultation> opinions) {
+        List<Consultation> opinions,
+        List<WaivedStep> waivers) {
 
     DossierView with(List<Section> others) {
-        return new DossierView(phase, round, submitted, others, checks, remarks, opinions);
+        return new DossierView(phase, round, submitted, others, checks, remarks, opinions, waivers);
     }
 
     /** @param intact whether the content still has the hash that the council was given */
@@ -74,6 +76,9 @@ public record DossierView(
 
     /** A personal opinion with its grounds. */
     public record Voice(String name, String institution, String opinion, String grounds) {}
+
+    /** A step that was waived when the initiative was migrated to a new model. */
+    public record WaivedStep(UUID id, String element, String step, String grounds, Instant at) {}
 
     public record Remark(int number, String institution, String remark, @Nullable String answer) {}
 

@@ -122,7 +122,7 @@ public class ReadDossier {
                     changed));
         }
         return new DossierView(
-                phase, round, submitted, sections, checks(dossier), remarks(dossier), opinions.read(dossier));
+                phase, round, submitted, sections, checks(dossier), remarks(dossier), opinions.read(dossier), waivers(dossier));
     }
 
     private Section section(
@@ -180,6 +180,10 @@ public class ReadDossier {
                     check.path("source").asString("")));
         }
         return checks;
+    }
+
+    private List<DossierView.WaivedStep> waivers(JsonNode dossier) {
+        return dossier.path("waivers").valueStream().map(it -> json.treeToValue(it, DossierView.WaivedStep.class)).toList();
     }
 
     private static List<DossierView.Remark> remarks(JsonNode dossier) {

@@ -44,7 +44,8 @@ class ItemText implements ComposedTitles {
                 "creation.item.request",
                 "creation.item.opinions",
                 "creation.item.reopened",
-                "creation.item.answer");
+                "creation.item.answer",
+                "migration.waiver-line");
     }
 
     @Override
@@ -111,6 +112,9 @@ class ItemText implements ComposedTitles {
                     .count();
             lines.add(
                     text("creation.item.opinions", given, heard.path("advisers").size()));
+        }
+        for (JsonNode waiver : dossier.path("waivers")) {
+            lines.add(text("migration.waiver-line", waiver.path("step").asString(""), waiver.path("grounds").asString("")));
         }
         lines.add(text("creation.item.request", submitted.path("request").asString("")));
         lines.removeIf(String::isBlank);

@@ -43,6 +43,7 @@ public class AskAboutYear {
     private final WorkingDays days;
     private final JsonMapper json;
     private final Clock clock;
+    private final YearWaivers waivers;
 
     AskAboutYear(
             Years years,
@@ -56,7 +57,7 @@ public class AskAboutYear {
             OpenItem openItem,
             WorkingDays days,
             JsonMapper json,
-            Clock clock) {
+            Clock clock, YearWaivers waivers) {
         this.years = years;
         this.papers = papers;
         this.read = read;
@@ -69,6 +70,7 @@ public class AskAboutYear {
         this.days = days;
         this.json = json;
         this.clock = clock;
+        this.waivers = waivers;
     }
 
     /** Hears the advisers about the plan; the request, or empty where nobody can be asked (Q31). */
@@ -128,7 +130,7 @@ public class AskAboutYear {
                 null,
                 submission,
                 text.title(draft.kind, initiative.name(), year.number()),
-                told,
+                told + waivers.lines(initiative.id()),
                 List.of(draft.paper),
                 firms(initiative.id()),
                 initiative.directing()));

@@ -34,7 +34,8 @@ class YearText implements ComposedTitles {
                 "operation.item.goal",
                 "operation.item.more",
                 "operation.item.done",
-                "operation.item.outcomes");
+                "operation.item.outcomes",
+                YearWaivers.LINE);
     }
 
     @Override

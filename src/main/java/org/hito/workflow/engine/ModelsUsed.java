@@ -30,18 +30,22 @@ public class ModelsUsed {
     /**
      * Of the processes with these business keys, the models that they follow and the forms of the steps that they reached, and the
      * models that called them. Each as entries of the trail name it, {@code key:version}.
+     * The keys are those of votes, which are never migrated. A caller counts with the model that it followed when the vote began.
      */
     public SortedSet<String> of(Collection<String> businessKeys) {
         SortedSet<String> references = new TreeSet<>();
         jdbc.sql(
                         """
-                        WITH own AS MATERIALIZED (SELECT id, definition, caller FROM engine_process WHERE about = ANY (?))
+                        WITH own AS MATERIALIZED (SELECT id, definition, caller, begun FROM engine_process WHERE about = ANY (?))
                         SELECT DISTINCT d.id_, d.key_ || ':' || d.version_, a.element
                         FROM own JOIN act_re_procdef d ON d.id_ = own.definition
                         LEFT JOIN engine_step a ON a.process = own.id AND a.type = 'userTask'
                         UNION SELECT d.id_, d.key_ || ':' || d.version_, NULL
                         FROM own JOIN engine_process caller ON caller.id = own.caller
-                        JOIN act_re_procdef d ON d.id_ = caller.definition
+                       
+                          JOIN act_re_procdef d ON d.id_ = coalesce((
+                            SELECT m.source FROM engine_migration m
+                            WHERE m.process = caller.id AND m.at >= own.begun AT TIME ZONE 'UTC' ORDER BY m.version LIMIT 1), caller.definition)
                         """)
                 .param(businessKeys.toArray(String[]::new))
                 .query((row, n) -> new Reached(row.getString(1), row.getString(2), row.getString(3)))

@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads how processes hang together and where their tokens are: two statements for any tree. */
 @Component
-class ProcessTree {
+public class ProcessTree {
 
     private static final String PROCESSES =
             """
@@ -45,6 +45,11 @@ class ProcessTree {
         List<Row> rows =
                 rows(PROCESSES + "WHERE p.about = ? AND p.key = ? ORDER BY p.begun, p.id", businessKey, process);
         return roots(rows, false);
+    }
+
+    /** One instance, without those that it called. */
+    public ProcessNode instance(String id) {
+        return roots(rows(PROCESSES + "WHERE p.id = ?", id), false).get(0);
     }
 
     private List<ProcessNode> roots(List<Row> rows, boolean children) {

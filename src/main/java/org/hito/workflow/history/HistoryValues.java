@@ -1,5 +1,6 @@
 package org.hito.workflow.history;
 
+import java.util.Locale;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +36,9 @@ public final class HistoryValues {
     static final String ENDED = "ended";
     static final String STATE = "state";
 
+    /** Orders the migrations of an instance. It has no column, and is not compared. */
+    static final String VERSION = "version";
+
     static final List<String> FIELDS =
             List.of(STARTED, ENDED, STATE, ELEMENT, TYPE, ORDER, CALLS, MODEL, DEFINITION, BUSINESS_KEY, CALLER, ROOT);
 
@@ -51,6 +55,11 @@ public final class HistoryValues {
             return step(step);
         }
         return event instanceof HistoricProcessInstanceEventEntity instance ? instance(instance) : Optional.empty();
+    }
+
+    /** The new definition of a migrated instance. The engine reports a migration like any other update, such as a suspension. */
+    public static EngineRow migrated(String root, String process, String definition, int version) {
+        return new EngineRow(root, process, INSTANCE, Map.of(DEFINITION, definition, VERSION, String.format(Locale.ROOT, "%09d", version)));
     }
 
     /** Only a start event sets the start time: later events may have read it from the table that is being checked. */

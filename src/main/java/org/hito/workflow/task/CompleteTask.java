@@ -1,5 +1,6 @@
 package org.hito.workflow.task;
 
+import org.springframework.context.ApplicationEventPublisher;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -32,6 +33,7 @@ public class CompleteTask {
     private final CurrentActor currentActor;
     private final JdbcClient jdbc;
     private final Clock clock;
+    private final ApplicationEventPublisher events;
 
     CompleteTask(
             MyTasks myTasks,
@@ -41,7 +43,7 @@ public class CompleteTask {
             Trail trail,
             CurrentActor currentActor,
             JdbcClient jdbc,
-            Clock clock) {
+            Clock clock, ApplicationEventPublisher events) {
         this.myTasks = myTasks;
         this.table = table;
         this.forms = forms;
@@ -50,6 +52,7 @@ public class CompleteTask {
         this.currentActor = currentActor;
         this.jdbc = jdbc;
         this.clock = clock;
+        this.events = events;
     }
 
     /** @param idempotencyKey the caller's name for this completion, or null; the same again changes nothing */
@@ -73,6 +76,7 @@ public class CompleteTask {
             throw StateMoved.slip("problem.task-done");
         }
         record(row, handed, accepted, now);
+        events.publishEvent(new TaskSubmitted(row));
         processes.completeTask(taskId, facts);
     }
 

@@ -1,5 +1,6 @@
 package org.hito.workflow.task;
 
+import org.hito.platform.PastMoment;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
@@ -26,6 +27,14 @@ import org.springframework.stereotype.Component;
 class TaskTable {
 
     static final Instant NO_DUE = Instant.parse("9999-12-31T00:00:00Z");
+
+    private static final String FORMER_AUDIENCES =
+            """
+            SELECT DISTINCT t.task, key FROM unnest(?::text[]) AS t (task), unnest(coalesce(
+              (SELECT f.keys FROM inbox_former_audience f WHERE f.task = t.task AND f.until > past_read() ORDER BY f.until LIMIT 1),
+              ARRAY(SELECT a.key FROM inbox_audience a WHERE a.task = t.task))) AS key
+            ORDER BY key
+            """;
 
     private final JdbcClient jdbc;
 
@@ -190,7 +199,7 @@ class TaskTable {
     /** Whom tasks are for, by their ids. */
     Map<String, List<String>> audiences(Collection<String> tasks) {
         Map<String, List<String>> keys = new HashMap<>();
-        jdbc.sql("SELECT task, key FROM inbox_audience WHERE task = ANY (?) ORDER BY key")
+        jdbc.sql(PastMoment.read() == null ? "SELECT task, key FROM inbox_audience WHERE task = ANY (?) ORDER BY key" : FORMER_AUDIENCES)
                 .param(tasks.toArray(String[]::new))
                 .query(row -> {
                     keys.computeIfAbsent(row.getString("task"), it -> new ArrayList<>())
@@ -322,6 +331,8 @@ class TaskTable {
         jdbc.sql(
                         """
                         WITH before AS (DELETE FROM inbox_audience WHERE task = :task AND key <> ALL (:keys)),
+                          remembered AS (INSERT INTO inbox_former_audience (task, keys)
+                            VALUES (:task, ARRAY(SELECT key FROM inbox_audience WHERE task = :task)) ON CONFLICT DO NOTHING),
                           untaken AS (UPDATE inbox_task SET assignee = NULL WHERE id = :task AND assignee <> ALL (:remaining)),
                           undrafted AS (DELETE FROM inbox_draft WHERE task = :task AND saved_by <> ALL (:remaining))
                         INSERT INTO inbox_audience (task, key, due, process, project)

@@ -84,6 +84,6 @@ class MapReadingTest {
     }
 
     private static DossierView dossier(Section... sections) {
-        return new DossierView(Phase.STRATEGY, 1, null, List.of(sections), List.of(), List.of(), List.of());
+        return new DossierView(Phase.STRATEGY, 1, null, List.of(sections), List.of(), List.of(), List.of(), List.of());
     }
 }

@@ -1,0 +1,39 @@
+package org.hito.creation.dossier;
+
+import org.hito.workflow.migration.StepWaiver;
+import java.util.function.Predicate;
+import java.util.List;
+import java.util.UUID;
+import org.hito.initiative.Phase;
+import org.hito.workflow.migration.StepWaivers;
+import org.springframework.stereotype.Component;
+
+/** Assigns each waived step to the first dossier that is submitted after it. */
+@Component
+class DossierWaivers {
+
+    private final StepWaivers waivers;
+    private final FrozenDossiers frozen;
+
+    DossierWaivers(StepWaivers waivers, FrozenDossiers frozen) {
+        this.waivers = waivers;
+        this.frozen = frozen;
+    }
+
+    List<DossierView.WaivedStep> of(UUID initiative, Phase phase, int round) {
+        return waivers.of(initiative).stream()
+                .filter(it -> belongsTo(it, phase, round))
+                .map(it -> new DossierView.WaivedStep(it.id(), it.element(), it.step(), it.grounds(), it.at()))
+                .toList();
+    }
+
+    private boolean belongsTo(StepWaiver waiver, Phase phase, int round) {
+        List<FrozenDossier> submitted = frozen.of(waiver.initiative());
+        Predicate<FrozenDossier> reportsIt = it -> it.content().contains(waiver.id().toString());
+        return submitted.stream()
+                .filter(it -> it.phase() == phase && it.round() == round)
+                .findFirst()
+                .map(reportsIt::test)
+                .orElseGet(() -> submitted.stream().noneMatch(reportsIt));
+    }
+}

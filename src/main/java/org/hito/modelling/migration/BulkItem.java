@@ -1,0 +1,23 @@
+package org.hito.modelling.migration;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.workflow.migration.MigrationChange;
+
+/** One initiative in a bulk migration. */
+public record BulkItem(UUID initiative, String name, State state, List<MigrationChange> changes) {
+
+    public enum State {
+        /** Waits for its rehearsal. */
+        PENDING,
+        READY,
+        /** Waits for its migration. */
+        QUEUED,
+        MIGRATED,
+        BLOCKED
+    }
+
+    public long skippedSteps() {
+        return MigrationReport.of(changes).skippedSteps();
+    }
+}

@@ -1,0 +1,22 @@
+package org.hito.modelling.migration;
+
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+
+/**
+ * How many initiatives of a bulk migration are in each {@link BulkItem.State state}. All are zero before the first rehearsal.
+ */
+public record BulkProgress(int pending, int ready, int queued, int migrated, int blocked) {
+
+    public int total() {
+        return waiting() + ready + migrated + blocked;
+    }
+
+    public int waiting() {
+        return pending + queued;
+    }
+
+    Permission idle() {
+        return Permission.granted().unless(waiting() > 0, () -> StateMoved.slip("problem.migration.running"));
+    }
+}

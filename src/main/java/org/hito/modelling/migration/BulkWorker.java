@@ -1,0 +1,78 @@
+package org.hito.modelling.migration;
+
+import java.util.Locale;
+import java.util.Objects;
+import org.hito.platform.Actor;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.ProblemException;
+import org.hito.platform.StateMoved;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Works through the queue. An initiative and its queue item change in one transaction, so a crash neither loses nor repeats one. */
+@Component
+class BulkWorker {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BulkWorker.class);
+    private static final int RETRIES = 2;
+
+    private final BulkQueue queue;
+    private final Migrations migrations;
+    private final CurrentActor actor;
+    private final TransactionTemplate transaction;
+
+    BulkWorker(BulkQueue queue, Migrations migrations, CurrentActor actor, TransactionTemplate transaction) {
+        this.queue = queue;
+        this.migrations = migrations;
+        this.actor = actor;
+        this.transaction = transaction;
+    }
+
+    @Scheduled(initialDelayString = "3s", fixedDelayString = "3s")
+    void drain() {
+        for (var job = queue.next(); job.isPresent() && !Thread.currentThread().isInterrupted(); job = queue.next()) {
+            attempt(job.get());
+        }
+    }
+
+    private void attempt(BulkQueue.Job job) {
+        LocaleContextHolder.setLocale(Locale.forLanguageTag(job.language()));
+        try {
+            actor.as(Actor.person(job.person()), () -> job.state() == BulkItem.State.PENDING ? rehearse(job) : migrate(job));
+        } catch (ProblemException obstacle) {
+            block(job, obstacle);
+        } catch (RuntimeException failure) {
+            LOG.warn("The bulk migration failed at initiative {}", job.initiative(), failure);
+            if (job.failures() < RETRIES) {
+                queue.retryLater(job);
+            } else {
+                block(job, new StateMoved("problem.migration.failed"));
+            }
+        } finally {
+            LocaleContextHolder.resetLocaleContext();
+        }
+    }
+
+    private boolean rehearse(BulkQueue.Job job) {
+        MigrationReport report = migrations.rehearse(job.initiative(), job.target());
+        return queue.finish(job, report.possible() ? BulkItem.State.READY : BulkItem.State.BLOCKED, report.changes());
+    }
+
+    private boolean migrate(BulkQueue.Job job) {
+        return Objects.requireNonNull(transaction.execute(status -> {
+            boolean claimed = queue.finish(job, BulkItem.State.MIGRATED, job.changes());
+            if (claimed) {
+                migrations.migrate(job.initiative(), job.target(), job.skipped(), job.grounds(), MigrationReport.of(job.changes()).fingerprint());
+            }
+            return claimed;
+        }));
+    }
+
+    private void block(BulkQueue.Job job, ProblemException obstacle) {
+        queue.finish(job, BulkItem.State.BLOCKED, migrations.blocked(obstacle).changes());
+    }
+}

@@ -1,0 +1,32 @@
+package org.hito.modelling.migration;
+
+import java.util.List;
+import org.hito.audit.AuditStream;
+import org.hito.audit.TrailEntry;
+import org.hito.audit.record.ReadRule;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.modelling.release.ModelRelease;
+import org.springframework.stereotype.Component;
+
+/** Declares the audit events of rehearsals and migrations. The workflow module records what they change. */
+@Component
+class MigrationEvents implements RecordDeclaration {
+
+    static final String REHEARSED = "initiative.migration-rehearsed";
+    static final String MIGRATED = "initiative.migrated";
+    static final String BULK_REHEARSED = "model.migration-rehearsed";
+    static final String BULK_STARTED = "model.migration-started";
+
+    static TrailEntry entry(AuditStream stream, String event, ModelRelease release) {
+        return TrailEntry.of(stream, event).with("release", release.id().toString()).with("number", release.number());
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(RecordType.withoutTable("migration")
+                .events(ReadRule.TEAM, REHEARSED)
+                .events(ReadRule.READERS, MIGRATED)
+                .events(BULK_REHEARSED, BULK_STARTED));
+    }
+}

@@ -1,0 +1,26 @@
+package org.hito.modelling.migration;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import org.hito.platform.Sha256;
+import org.hito.workflow.migration.MigrationChange;
+
+/**
+ * The result of a rehearsal or a migration.
+ *
+ * @param changes empty if the initiative is up to date. If the migration is not possible, the one entry says why
+ * @param fingerprint send it with the migration, in the same language, to reject any other result than this one
+ */
+public record MigrationReport(boolean possible, List<MigrationChange> changes, String fingerprint) {
+
+    static MigrationReport of(List<MigrationChange> changes) {
+        return new MigrationReport(
+                changes.stream().noneMatch(it -> it.kind() == MigrationChange.Kind.BLOCKED),
+                changes,
+                Sha256.hex(changes.stream().map(MigrationChange::text).collect(Collectors.joining("\n"))));
+    }
+
+    public long skippedSteps() {
+        return changes.stream().filter(it -> it.kind() == MigrationChange.Kind.STEP_SKIPPED).count();
+    }
+}

@@ -1,0 +1,40 @@
+package org.hito.modelling.migration;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.modelling.release.ModelRelease;
+import org.hito.modelling.release.ModelReleases;
+import org.hito.workflow.engine.Deployments;
+import org.hito.workflow.migration.RunningInstances;
+import org.springframework.stereotype.Component;
+
+/** Says which work does not follow the latest models. After an upgrade of Hito, that includes work on the active release. */
+@Component
+public class OutdatedWork {
+
+    private final RunningInstances instances;
+    private final ModelReleases releases;
+    private final Deployments deployments;
+
+    OutdatedWork(RunningInstances instances, ModelReleases releases, Deployments deployments) {
+        this.instances = instances;
+        this.releases = releases;
+        this.deployments = deployments;
+    }
+
+    public boolean existsIn(UUID initiative) {
+        return !withoutLatest(instances.deployments(initiative)).isEmpty();
+    }
+
+    public Set<UUID> initiativesOn(ModelRelease release) {
+        List<String> old = withoutLatest(releases.deployments(release.id()));
+        return old.isEmpty() ? Set.of() : instances.initiativesOn(old);
+    }
+
+    private List<String> withoutLatest(Collection<String> all) {
+        String latest = deployments.latest().orElseThrow().id();
+        return all.stream().filter(it -> !it.equals(latest)).toList();
+    }
+}

@@ -1,0 +1,58 @@
+package org.hito.modelling.migration;
+
+import java.util.Set;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.modelling.release.ModelRelease;
+import org.hito.modelling.release.ModelReleases;
+import org.hito.platform.Permission;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.http.HttpStatus;
+
+/** Queues a rehearsal for every initiative on a release. */
+@CommandRoute(
+        name = "rehearse-bulk-migration",
+        summary = "Start rehearsing the migration of all initiatives on this release to the active one",
+        page = "/model-releases/{id}/migration/rehearsal",
+        back = "/model-releases/{id}/migration",
+        status = HttpStatus.ACCEPTED,
+        errors = CommandRoute.Errors.ALL)
+public class RehearseBulkMigration implements ButtonCommand<ModelRelease, BulkProgress> {
+
+    private final BulkQueue queue;
+    private final OutdatedWork outdated;
+    private final ModelReleases releases;
+    private final People people;
+    private final Trail trail;
+
+    RehearseBulkMigration(BulkQueue queue, OutdatedWork outdated, ModelReleases releases, People people, Trail trail) {
+        this.queue = queue;
+        this.outdated = outdated;
+        this.releases = releases;
+        this.people = people;
+        this.trail = trail;
+    }
+
+    @Override
+    public Permission permission(ModelRelease source) {
+        return people.permission(Role.ADMINISTRATOR);
+    }
+
+    @Override
+    public Permission precondition(ModelRelease source) {
+        return queue.progress(source.id()).idle();
+    }
+
+    @Override
+    public BulkProgress execute(ModelRelease source) {
+        Set<UUID> initiatives = outdated.initiativesOn(source);
+        queue.queueRehearsals(source.id(), releases.active().id(), initiatives, people.current().id(), LocaleContextHolder.getLocale());
+        trail.record(MigrationEvents.entry(AuditStream.SYSTEM, MigrationEvents.BULK_REHEARSED, source).with("count", initiatives.size()));
+        return queue.progress(source.id());
+    }
+}

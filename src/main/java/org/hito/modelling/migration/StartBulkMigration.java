@@ -1,0 +1,66 @@
+package org.hito.modelling.migration;
+
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.modelling.release.ModelRelease;
+import org.hito.modelling.release.ModelReleases;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.migration.SkippedSteps;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+
+/** Queues the migration of every initiative whose rehearsal succeeded. */
+@CommandRoute(
+        name = "start-bulk-migration",
+        summary = "Start migrating the rehearsed initiatives on this release to the active one",
+        page = "/model-releases/{id}/migration",
+        back = "/model-releases/{id}/migration",
+        status = HttpStatus.ACCEPTED,
+        errors = CommandRoute.Errors.ALL)
+public class StartBulkMigration implements InputCommand<ModelRelease, StartBulkMigration.BulkMigrationRequest, BulkProgress> {
+
+    /** @param skipped CATCH_UP or WAIVE */
+    public record BulkMigrationRequest(@Nullable String grounds, @Nullable String skipped) {}
+
+    private final BulkQueue queue;
+    private final ModelReleases releases;
+    private final People people;
+    private final Trail trail;
+
+    StartBulkMigration(BulkQueue queue, ModelReleases releases, People people, Trail trail) {
+        this.queue = queue;
+        this.releases = releases;
+        this.people = people;
+        this.trail = trail;
+    }
+
+    @Override
+    public Permission permission(ModelRelease source) {
+        return people.permission(Role.ADMINISTRATOR);
+    }
+
+    @Override
+    public Permission precondition(ModelRelease source) {
+        BulkProgress progress = queue.progress(source.id());
+        return progress.idle().unless(progress.ready() == 0, () -> StateMoved.slip("problem.migration.not-rehearsed"));
+    }
+
+    @Override
+    public BulkProgress execute(ModelRelease source, BulkMigrationRequest input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        SkippedSteps skipped = check.choice("skipped", input.skipped(), SkippedSteps.values());
+        check.validate();
+        int count = queue.queueMigrations(source.id(), releases.active().id(), skipped, grounds, people.current().id());
+        if (count == 0) {
+            throw StateMoved.slip("problem.migration.not-active");
+        }
+        trail.record(MigrationEvents.entry(AuditStream.SYSTEM, MigrationEvents.BULK_STARTED, source).with("count", count).with("grounds", grounds));
+        return queue.progress(source.id());
+    }
+}

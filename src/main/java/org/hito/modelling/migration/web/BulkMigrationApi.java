@@ -1,0 +1,40 @@
+package org.hito.modelling.migration.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import java.util.List;
+import java.util.UUID;
+import org.hito.modelling.migration.BulkItem;
+import org.hito.modelling.migration.BulkProgress;
+import org.hito.modelling.migration.BulkQueue;
+import org.hito.modelling.release.ModelReleases;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Reports on a bulk migration to administrators and auditors. */
+@RestController
+class BulkMigrationApi {
+
+    record BulkMigration(BulkProgress progress, List<BulkItem> items, @Nullable String next) {}
+
+    private final ModelReleases releases;
+    private final BulkQueue queue;
+
+    BulkMigrationApi(ModelReleases releases, BulkQueue queue) {
+        this.releases = releases;
+        this.queue = queue;
+    }
+
+    @GetMapping("/api/model-releases/{id}/migration")
+    @Operation(summary = "Show the progress and the results of the latest bulk migration from this release")
+    BulkMigration status(@PathVariable String id, @RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+        UUID source = releases.visible(id).id();
+        BulkProgress progress = queue.progress(source);
+        PageOf<BulkItem> page = queue.items(source, after, PageLimit.of(limit));
+        return new BulkMigration(progress, page.items(), page.next());
+    }
+}

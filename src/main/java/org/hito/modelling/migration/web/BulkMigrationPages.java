@@ -1,0 +1,46 @@
+package org.hito.modelling.migration.web;
+
+import org.hito.command.Commands;
+import org.hito.modelling.migration.BulkQueue;
+import org.hito.modelling.migration.OutdatedWork;
+import org.hito.modelling.migration.RehearseBulkMigration;
+import org.hito.modelling.migration.StartBulkMigration;
+import org.hito.modelling.release.ModelRelease;
+import org.hito.modelling.release.ModelReleases;
+import org.hito.platform.PageLimit;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** The migration of all initiatives on a release, for administrators and auditors. */
+@Controller
+class BulkMigrationPages {
+
+    private final ModelReleases releases;
+    private final OutdatedWork outdated;
+    private final BulkQueue queue;
+    private final Commands commands;
+
+    BulkMigrationPages(ModelReleases releases, OutdatedWork outdated, BulkQueue queue, Commands commands) {
+        this.releases = releases;
+        this.outdated = outdated;
+        this.queue = queue;
+        this.commands = commands;
+    }
+
+    @GetMapping("/model-releases/{id}/migration")
+    String show(@PathVariable String id, @RequestParam(required = false) @Nullable String after, Model model) {
+        ModelRelease source = releases.visible(id);
+        model.addAttribute("source", source);
+        model.addAttribute("active", releases.active());
+        model.addAttribute("outdated", outdated.initiativesOn(source).size());
+        model.addAttribute("progress", queue.progress(source.id()));
+        model.addAttribute("items", queue.items(source.id(), after, PageLimit.DEFAULT));
+        model.addAttribute("mayRehearse", commands.permits(RehearseBulkMigration.class, source));
+        model.addAttribute("mayMigrate", commands.permits(StartBulkMigration.class, source));
+        return "migration/bulk";
+    }
+}

@@ -1,0 +1,68 @@
+package org.hito.modelling.migration.web;
+
+import java.util.List;
+import org.hito.command.Commands;
+import org.hito.command.Target;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeFrames;
+import org.hito.modelling.migration.MigrateInitiative;
+import org.hito.modelling.migration.MigrationSubject;
+import org.hito.modelling.migration.OutdatedWork;
+import org.hito.modelling.migration.RehearseMigration;
+import org.hito.modelling.release.ModelReleases;
+import org.hito.platform.Ids;
+import org.hito.platform.ReadOnce;
+import org.hito.platform.past.TodayOnly;
+import org.hito.workflow.migration.StepWaivers;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** The migration of one initiative. Its team and auditors can read the page; administrators see no content on it. */
+@Controller
+class MigrationPages {
+
+    private final MigrationSubject.Loader subjects;
+    private final OutdatedWork outdated;
+    private final ModelReleases releases;
+    private final StepWaivers waivers;
+    private final InitiativeFrames frames;
+    private final Commands commands;
+
+    MigrationPages(MigrationSubject.Loader subjects, OutdatedWork outdated, ModelReleases releases, StepWaivers waivers, InitiativeFrames frames, Commands commands) {
+        this.subjects = subjects;
+        this.outdated = outdated;
+        this.releases = releases;
+        this.waivers = waivers;
+        this.frames = frames;
+        this.commands = commands;
+    }
+
+    @TodayOnly
+    @GetMapping("/initiatives/{id}/migration")
+    String show(@PathVariable String id, Model model) {
+        MigrationSubject subject = subjects.find(Target.of(Ids.ofInitiative(id)));
+        if (subject.sight().submittedOnly()) {
+            subject.permission().require();
+        }
+        boolean nameOnly = subject.sight() == InitiativeAccess.Sight.NAME;
+        model.addAttribute("subject", subject);
+        model.addAttribute("initiative", nameOnly ? null : frames.of(subject.id()));
+        model.addAttribute("waivers", nameOnly ? List.of() : waivers.of(subject.id()));
+        model.addAttribute("active", releases.active());
+        model.addAttribute("outdated", outdated.existsIn(subject.id()));
+        model.addAttribute("mayMigrate", commands.permits(MigrateInitiative.class, subject));
+        return "migration/initiative";
+    }
+
+    /** The report is not stored, so this page does not redirect. */
+    @PostMapping("/initiatives/{id}/migration/rehearsal")
+    String rehearse(@PathVariable String id, @RequestParam(required = false) @Nullable String release, Model model) {
+        model.addAttribute("report", commands.run(RehearseMigration.class, Target.of(Ids.ofInitiative(id)), new RehearseMigration.RehearsalRequest(release)));
+        return ReadOnce.during(() -> show(id, model));
+    }
+}

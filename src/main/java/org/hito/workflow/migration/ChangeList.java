@@ -1,0 +1,35 @@
+package org.hito.workflow.migration;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+
+/** Collects the effects of one migration in the current language. */
+final class ChangeList {
+
+    private final List<MigrationChange> changes = new ArrayList<>();
+    private final MessageSource messages;
+
+    ChangeList(MessageSource messages) {
+        this.messages = messages;
+    }
+
+    void add(MigrationChange.Kind kind, String element, String key, Object... args) {
+        changes.add(new MigrationChange(kind, element, text(key, args)));
+    }
+
+    String text(String key, Object... args) {
+        return messages.getMessage("migration.change." + key, args, LocaleContextHolder.getLocale());
+    }
+
+    /** The order does not depend on generated ids, so a migration and its rehearsal give equal lists. */
+    List<MigrationChange> sorted() {
+        return changes.stream()
+                .sorted(Comparator.comparing(MigrationChange::kind)
+                        .thenComparing(MigrationChange::element)
+                        .thenComparing(MigrationChange::text))
+                .toList();
+    }
+}

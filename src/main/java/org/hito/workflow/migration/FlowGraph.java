@@ -1,0 +1,128 @@
+package org.hito.workflow.migration;
+
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.instance.BaseElement;
+import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
+import org.camunda.bpm.model.bpmn.instance.EndEvent;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.Process;
+import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
+import org.camunda.bpm.model.bpmn.instance.StartEvent;
+import org.camunda.bpm.model.bpmn.instance.SubProcess;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
+
+/** The order of the elements in one model. Embedded subprocesses are flattened. */
+final class FlowGraph {
+
+    private final BpmnModelInstance model;
+
+    /** The flows that return to an earlier element. */
+    private final Set<SequenceFlow> loops = new HashSet<>();
+
+    FlowGraph(BpmnModelInstance model) {
+        this.model = model;
+        findLoops(start(), new HashSet<>(), new HashSet<>());
+    }
+
+    Optional<FlowNode> find(String id) {
+        return model.getModelElementById(id) instanceof FlowNode node ? Optional.of(node) : Optional.empty();
+    }
+
+    List<FlowNode> nodes(Collection<String> ids) {
+        return ids.stream().flatMap(it -> find(it).stream()).toList();
+    }
+
+    List<SequenceFlow> flows(Collection<String> ids) {
+        return ids.stream().<SequenceFlow>map(model::getModelElementById).toList();
+    }
+
+    FlowNode start() {
+        return startOf(model.getModelElementsByType(Process.class).stream()
+                .filter(Process::isExecutable)
+                .findFirst()
+                .orElseThrow());
+    }
+
+    private static FlowNode startOf(BaseElement scope) {
+        return scope.getChildElementsByType(StartEvent.class).iterator().next();
+    }
+
+    static List<SequenceFlow> outgoing(FlowNode node) {
+        if (node instanceof EndEvent && node.getParentElement() instanceof SubProcess parent) {
+            return List.copyOf(parent.getOutgoing());
+        }
+        return List.copyOf((node instanceof SubProcess ? startOf(node) : node).getOutgoing());
+    }
+
+    static List<BoundaryEvent> boundaryEvents(FlowNode node) {
+        return node.getParentElement().getChildElementsByType(BoundaryEvent.class).stream()
+                .filter(it -> node.equals(it.getAttachedTo()))
+                .toList();
+    }
+
+    static String condition(SequenceFlow flow) {
+        return flow.getConditionExpression() == null
+                ? ""
+                : flow.getConditionExpression().getTextContent().strip();
+    }
+
+    /** The candidate that stands for a flow of another version: it has the same id, or else the same target or condition. */
+    static Optional<SequenceFlow> counterpart(SequenceFlow flow, Collection<SequenceFlow> candidates) {
+        return Stream.<Function<SequenceFlow, String>>of(SequenceFlow::getId, it -> it.getTarget().getId(), FlowGraph::condition)
+                .map(key -> candidates.stream().filter(it -> key.apply(it).equals(key.apply(flow))).toList())
+                .filter(matches -> matches.size() == 1)
+                .map(matches -> matches.get(0))
+                .findFirst();
+    }
+
+    /** These elements and all that follow them without a loop. */
+    Set<FlowNode> from(Collection<FlowNode> nodes) {
+        return reach(nodes, flow -> !loops.contains(flow));
+    }
+
+    boolean precedes(FlowNode first, FlowNode second) {
+        return !first.equals(second) && from(List.of(first)).contains(second);
+    }
+
+    /** These elements and all that a token can reach from them before anybody completes a task. */
+    static Set<FlowNode> withoutWaiting(Collection<FlowNode> nodes) {
+        return reach(nodes, flow -> !(flow.getSource() instanceof UserTask));
+    }
+
+    private static Set<FlowNode> reach(Collection<FlowNode> nodes, Predicate<SequenceFlow> open) {
+        Set<FlowNode> reached = new HashSet<>();
+        Deque<FlowNode> next = new ArrayDeque<>(nodes);
+        while (!next.isEmpty()) {
+            FlowNode node = next.pop();
+            if (reached.add(node)) {
+                outgoing(node).stream().filter(open).forEach(it -> next.push(it.getTarget()));
+            }
+        }
+        return reached;
+    }
+
+    private void findLoops(FlowNode node, Set<FlowNode> path, Set<FlowNode> seen) {
+        if (!seen.add(node)) {
+            return;
+        }
+        path.add(node);
+        for (SequenceFlow flow : outgoing(node)) {
+            if (path.contains(flow.getTarget())) {
+                loops.add(flow);
+            }
+            findLoops(flow.getTarget(), path, seen);
+        }
+        boundaryEvents(node).forEach(it -> findLoops(it, path, seen));
+        path.remove(node);
+    }
+}

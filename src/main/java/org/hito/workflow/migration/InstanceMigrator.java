@@ -1,0 +1,204 @@
+package org.hito.workflow.migration;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.camunda.bpm.engine.RuntimeService;
+import org.camunda.bpm.engine.runtime.ProcessInstanceModificationBuilder;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
+import org.camunda.bpm.model.bpmn.instance.EndEvent;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.InclusiveGateway;
+import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
+import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
+import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
+import org.hito.workflow.engine.Models;
+import org.hito.workflow.engine.ProcessTree;
+import org.hito.workflow.engine.Processes;
+import org.hito.workflow.migration.InstanceState.Token;
+import org.hito.workflow.migration.MigrationChange.Kind;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Migrates one process instance, including the steps that the new model has added or removed. */
+@Component
+class InstanceMigrator {
+
+    private static final Set<String> GATE_FORMS = Set.of("decide-gate", "decide-unmet");
+
+    record Request(SkippedSteps skipped, String grounds, boolean onHold, ChangeList changes) {}
+
+    private final RuntimeService runtime;
+    private final InstanceState state;
+    private final DefinitionSwitch definitions;
+    private final CatchUpTasks catchUp;
+    private final StepWaivers waivers;
+    private final ProcessTree tree;
+    private final Models models;
+
+    InstanceMigrator(RuntimeService runtime, InstanceState state, DefinitionSwitch definitions, CatchUpTasks catchUp, StepWaivers waivers, ProcessTree tree, Models models) {
+        this.runtime = runtime;
+        this.state = state;
+        this.definitions = definitions;
+        this.catchUp = catchUp;
+        this.waivers = waivers;
+        this.tree = tree;
+        this.models = models;
+    }
+
+    void migrate(RunningInstance instance, Request request) {
+        // The engine cannot start steps in a suspended instance, and would leave its new timers running.
+        if (instance.suspended()) {
+            runtime.activateProcessInstanceById(instance.id());
+        }
+        new Move(instance, request).execute();
+        if (instance.suspended()) {
+            runtime.suspendProcessInstanceById(instance.id());
+        }
+    }
+
+    private static boolean isDecision(FlowNode node) {
+        return node instanceof CallActivity || (node instanceof UserTask task && GATE_FORMS.contains(task.getCamundaFormRef()));
+    }
+
+    /** One migration, with what it has read before changing anything. */
+    private final class Move {
+
+        private final RunningInstance instance;
+        private final Request request;
+        private final FlowGraph source;
+        private final FlowGraph target;
+        private final List<String> visited;
+        private final List<SequenceFlow> taken;
+        private final Set<String> passed;
+
+        Move(RunningInstance instance, Request request) {
+            this.instance = instance;
+            this.request = request;
+            this.source = state.graph(instance.definition());
+            this.target = state.graph(instance.latest());
+            Processes.ProcessNode history = tree.instance(instance.id());
+            this.visited = history.order();
+            this.taken = source.flows(models.flowsWalked(history));
+            this.passed = new HashSet<>(history.finishedElements());
+            passed.addAll(history.activeElements());
+        }
+
+        void execute() {
+            List<String> current = catchUp.otherTokens(instance.id()).stream().map(Token::element).toList();
+            Set<String> mapped = definitions.mappedElements(instance);
+            // What the old model has already left behind, such as a step that was waived, is not skipped a second time.
+            replay(source, instance.definition(), source.nodes(current)).skipped().forEach(it -> passed.add(it.getId()));
+
+            TokenMoves moves = new TokenMoves(source, target, visited, current, mapped);
+            moves.noLongerParallel().ifPresent(it -> block("no-longer-parallel", it.getId()));
+            cancelRemoved(mapped, moves);
+            definitions.execute(instance, mapped, source, target).forEach(it -> report(Kind.TIMER_CHANGED, it, "timer"));
+
+            Replay path = replay(target, instance.latest(), moves.positions());
+            path.skipped().forEach(it -> skip(it, path.isConditional(it)));
+            List<FlowNode> starts = Stream.concat(moves.restarts().stream().filter(it -> !TokenMoves.isJoin(it)), refillJoins(moves, path).stream()).toList();
+            requireNoDecisionOnHold(moves);
+            if (request.skipped() == SkippedSteps.CATCH_UP) {
+                catchUp.open(instance.id(), path);
+            }
+            start(starts);
+            request.changes().add(Kind.PROCESS_MIGRATED, instance.process(), "process", models.name(instance.process(), LocaleContextHolder.getLocale()));
+        }
+
+        /** Starts where the instance did, which for an imported initiative is not the start event. */
+        private Replay replay(FlowGraph graph, String definition, List<FlowNode> positions) {
+            Set<FlowNode> ahead = graph.from(positions);
+            FlowNode first = visited.contains(source.start().getId()) ? graph.start() : graph.find(visited.get(0)).orElseGet(graph::start);
+            return new Replay(List.of(first), passed, taken, ahead::contains, state.facts(instance.id(), definition));
+        }
+
+        private void cancelRemoved(Set<String> mapped, TokenMoves moves) {
+            for (Token token : state.tokens(instance.id())) {
+                if (!mapped.contains(token.element())) {
+                    if (moves.positions().isEmpty() || source.find(token.element()).filter(InstanceMigrator::isDecision).isPresent()) {
+                        block("cannot-leave", token.element());
+                    }
+                    state.cancel(instance.id(), token);
+                }
+            }
+        }
+
+        /** Reminders and timers in the past are dropped. A skipped decision table is evaluated when its result is read. */
+        private void skip(FlowNode step, boolean conditional) {
+            if (isDecision(step)) {
+                block("decision-skipped", step.getId());
+            }
+            if (step instanceof UserTask || (step instanceof ServiceTask service && service.getCamundaTopic() != null)) {
+                boolean possible = CatchUpTasks.supports(step);
+                String text = conditional ? "skipped-conditional" : "skipped";
+                report(Kind.STEP_SKIPPED, step.getId(), possible ? text : "skipped-waived");
+                if (!possible || request.skipped() == SkippedSteps.WAIVE) {
+                    waivers.add(instance.initiative(), step, request.grounds());
+                }
+            }
+        }
+
+        /**
+         * A join needs one token for each branch that is finished or skipped. If its branches have changed, its tokens are
+         * replaced, so that it checks again whether all have arrived.
+         *
+         * @return each join once for every token that it must be given
+         */
+        private List<FlowNode> refillJoins(TokenMoves moves, Replay path) {
+            List<FlowNode> needed = new ArrayList<>();
+            Map<FlowNode, Long> arrivals = path.arrivals().stream()
+                    .map(SequenceFlow::getTarget)
+                    .filter(it -> TokenMoves.isJoin(it) && (it instanceof ParallelGateway || moves.positions().contains(it)))
+                    .collect(Collectors.groupingBy(it -> it, LinkedHashMap::new, Collectors.counting()));
+            arrivals.forEach((join, count) -> {
+                List<Token> waiting = state.tokens(instance.id()).stream().filter(it -> it.element().equals(join.getId())).toList();
+                if (waiting.size() != count || isComplete(join, moves)) {
+                    waiting.forEach(it -> state.cancel(instance.id(), it));
+                    needed.addAll(Collections.nCopies(join instanceof ParallelGateway ? count.intValue() : 1, join));
+                }
+            });
+            return needed;
+        }
+
+        private boolean isComplete(FlowNode join, TokenMoves moves) {
+            return moves.positions().stream().noneMatch(it -> target.precedes(it, join));
+        }
+
+        private void requireNoDecisionOnHold(TokenMoves moves) {
+            List<FlowNode> moving = moves.positions().stream()
+                    .filter(it -> TokenMoves.isJoin(it) ? isComplete(it, moves) : moves.restarts().contains(it))
+                    .toList();
+            if (request.onHold() && FlowGraph.withoutWaiting(moving).stream().anyMatch(it -> it instanceof CallActivity || it instanceof EndEvent)) {
+                block("on-hold", instance.process());
+            }
+        }
+
+        private void start(List<FlowNode> nodes) {
+            if (!nodes.isEmpty()) {
+                ProcessInstanceModificationBuilder modification = runtime.createProcessInstanceModification(instance.id());
+                nodes.forEach(it -> modification.startBeforeActivity(it.getId()));
+                modification.execute();
+            }
+        }
+
+        private void report(Kind kind, String element, String text) {
+            request.changes().add(kind, element, text, label(element));
+        }
+
+        private void block(String reason, String element) {
+            throw new MigrationBlocked(reason, element, label(element));
+        }
+
+        private String label(String element) {
+            return models.label(instance.process(), element, LocaleContextHolder.getLocale());
+        }
+    }
+}

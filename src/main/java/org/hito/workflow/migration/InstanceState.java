@@ -1,0 +1,80 @@
+package org.hito.workflow.migration;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.camunda.bpm.engine.ProcessEngine;
+import org.camunda.bpm.engine.ProcessEngineException;
+import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.camunda.bpm.engine.impl.cmd.ActivityInstanceCancellationCmd;
+import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.camunda.bpm.engine.runtime.ActivityInstance;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
+import org.hito.workflow.engine.DeployedForms;
+import org.springframework.stereotype.Component;
+
+/** Reads the tokens and data of a process instance, and does what the engine's public API cannot. */
+@Component
+class InstanceState {
+
+    /** The activity instance of one diagram element. A multi-instance task has one token. */
+    record Token(String id, String element, List<String> executions) {}
+
+    private static final String MULTI_INSTANCE = "#multiInstanceBody";
+
+    private final ProcessEngineConfigurationImpl engine;
+    private final DeployedForms forms;
+
+    InstanceState(ProcessEngine engine, DeployedForms forms) {
+        this.engine = (ProcessEngineConfigurationImpl) engine.getProcessEngineConfiguration();
+        this.forms = forms;
+    }
+
+    FlowGraph graph(String definition) {
+        return new FlowGraph(engine.getRepositoryService().getBpmnModelInstance(definition));
+    }
+
+    List<Token> tokens(String instance) {
+        return tokensBelow(engine.getRuntimeService().getActivityInstance(instance)).toList();
+    }
+
+    private static Stream<Token> tokensBelow(ActivityInstance scope) {
+        return Stream.of(scope.getChildActivityInstances())
+                .flatMap(it -> it.getChildActivityInstances().length == 0 || it.getActivityId().endsWith(MULTI_INSTANCE)
+                        ? Stream.of(new Token(it.getId(), it.getActivityId().replace(MULTI_INSTANCE, ""), List.of(it.getExecutionIds())))
+                        : tokensBelow(it));
+    }
+
+    /** Unlike a process instance modification, this keeps the instance alive when it loses its last token. */
+    void cancel(String instance, Token token) {
+        engine.getCommandExecutorTxRequired().execute(context -> {
+            context.getExecutionManager().findExecutionById(instance).setPreserveScope(true);
+            return new ActivityInstanceCancellationCmd(instance, token.id()).execute(context);
+        });
+    }
+
+    /** @param definition the one that the instance follows while the result is in use */
+    Replay.Facts facts(String instance, String definition) {
+        return new Replay.Facts() {
+            @Override
+            public Optional<Boolean> evaluate(String condition) {
+                return engine.getCommandExecutorTxRequired()
+                        .execute(context -> valueOf(condition, context.getExecutionManager().findExecutionById(instance)));
+            }
+
+            @Override
+            public boolean asks(UserTask task, String field) {
+                return task.getLoopCharacteristics() == null
+                        && forms.of(definition, task.getCamundaFormRef()).schema().field(field).isPresent();
+            }
+        };
+    }
+
+    private Optional<Boolean> valueOf(String condition, ExecutionEntity instance) {
+        try {
+            return Optional.of(Boolean.TRUE.equals(engine.getExpressionManager().createExpression(condition).getValue(instance)));
+        } catch (ProcessEngineException unknownVariable) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,18 @@
+package org.hito.workflow.migration;
+
+import org.hito.platform.StateMoved;
+
+/** The initiative cannot be migrated from its current position. */
+public class MigrationBlocked extends StateMoved {
+
+    private final String element;
+
+    MigrationBlocked(String reason, String element, String label) {
+        super("problem.migration." + reason, label);
+        this.element = element;
+    }
+
+    public String element() {
+        return element;
+    }
+}

@@ -1,0 +1,48 @@
+package org.hito.workflow.migration;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.hito.audit.record.ReadRule;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.springframework.stereotype.Component;
+
+/** Declares the migrations of process instances and the waivers of steps. */
+@Component
+class MigrationRecords implements RecordDeclaration {
+
+    static final String MIGRATED = "initiative.process-migrated";
+    static final String WAIVED = "initiative.step-waived";
+
+    
+
+    record InstanceMigrated(UUID id, RunningInstance instance, String name, int version, Instant at) {}
+
+    static final RecordType<InstanceMigrated> INSTANCE = RecordType.<InstanceMigrated>simple(
+                    "instance-migration", "engine_migration", it -> it.instance().initiative())
+            .readableBy(ReadRule.TEAM)
+            .listedOn("/initiatives/{id}/diagram/times")
+            .events(MIGRATED)
+            .identifiedBy("migration", InstanceMigrated::id)
+            .audited("processInstance", "process", it -> it.instance().id())
+            .audited("previousDefinition", "source", it -> it.instance().definition())
+            .audited("modelVersion", "version", InstanceMigrated::version)
+            .audited("migratedAt", "at", InstanceMigrated::at)
+            .logged("name", InstanceMigrated::name);
+
+    static final RecordType<StepWaiver> WAIVER = RecordType.simple("step-waiver", "inbox_waiver", StepWaiver::initiative)
+            .readableBy(ReadRule.READERS)
+            .listedOn("/initiatives/{id}/migration")
+            .events(WAIVED)
+            .identifiedBy("stepWaiver", StepWaiver::id)
+            .audited("element", "element", StepWaiver::element)
+            .audited("name", "step", StepWaiver::step)
+            .audited("grounds", "grounds", StepWaiver::grounds)
+            .audited("migratedAt", "at", StepWaiver::at);
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(INSTANCE, WAIVER);
+    }
+}

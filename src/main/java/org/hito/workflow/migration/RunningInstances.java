@@ -1,0 +1,60 @@
+package org.hito.workflow.migration;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.platform.Rows;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Finds the running process instances of initiatives. */
+@Component
+public class RunningInstances {
+
+    private static final String FROM =
+            """
+             FROM act_ru_variable v
+              JOIN act_ru_execution e ON e.id_ = v.execution_id_ AND e.parent_id_ IS NULL AND v.name_ = 'initiativeId'
+              JOIN act_re_procdef d ON d.id_ = e.proc_def_id_
+            """;
+
+    private final JdbcClient jdbc;
+
+    RunningInstances(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** The deployments that the initiative's work follows, apart from open votes. */
+    public Set<String> deployments(UUID initiative) {
+        return jdbc.sql("SELECT d.deployment_id_" + FROM + "WHERE v.text_ = ? AND d.key_ <> ALL (?)")
+                .params(initiative.toString(), RunningInstance.VOTES.toArray(String[]::new))
+                .query(String.class)
+                .set();
+    }
+
+    /** The initiatives with work on one of these deployments, apart from open votes. */
+    public Set<UUID> initiativesOn(Collection<String> deployments) {
+        return jdbc.sql("SELECT DISTINCT v.text_::uuid" + FROM + "WHERE d.deployment_id_ = ANY (?) AND d.key_ <> ALL (?)")
+                .param(deployments.toArray(String[]::new))
+                .param(RunningInstance.VOTES.toArray(String[]::new))
+                .query(UUID.class)
+                .set();
+    }
+
+    /** Callers come before the instances that they called, because a called instance may end during its migration. */
+    List<RunningInstance> outdated(UUID initiative) {
+        return jdbc.sql(
+                        "SELECT e.id_ AS id, e.root_proc_inst_id_ AS root, v.text_::uuid AS initiative, d.key_ AS process, d.id_ AS definition,"
+                                + " newest.id_ AS latest, e.suspension_state_ = 2 AS suspended" + FROM
+                                + """
+                                  CROSS JOIN LATERAL (SELECT id_ FROM act_re_procdef WHERE key_ = d.key_ ORDER BY version_ DESC LIMIT 1) newest
+                                  LEFT JOIN act_ru_execution caller ON caller.id_ = e.super_exec_
+                                WHERE v.text_ = ? AND newest.id_ <> d.id_
+                                ORDER BY caller.proc_inst_id_ <> e.root_proc_inst_id_ NULLS FIRST, e.id_
+                                """)
+                .param(initiative.toString())
+                .query(Rows.of(RunningInstance.class))
+                .list();
+    }
+}

@@ -1,0 +1,48 @@
+package org.hito.workflow.migration;
+
+import java.sql.Timestamp;
+import java.time.Clock;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.hito.audit.Trail;
+import org.hito.platform.ReadOnce;
+import org.hito.platform.Rows;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Reads and stores waivers. Callers check who may read them. */
+@Component
+public class StepWaivers {
+
+    private final JdbcClient jdbc;
+    private final Trail trail;
+    private final Clock clock;
+
+    StepWaivers(JdbcClient jdbc, Trail trail, Clock clock) {
+        this.jdbc = jdbc;
+        this.trail = trail;
+        this.clock = clock;
+    }
+
+    /** Oldest first. */
+    public List<StepWaiver> of(UUID initiative) {
+        return ReadOnce.read(new OfInitiative(initiative), () -> jdbc.sql("SELECT * FROM inbox_waiver WHERE initiative = ? ORDER BY at, element, id")
+                .param(initiative)
+                .query(Rows.of(StepWaiver.class))
+                .list());
+    }
+
+    private record OfInitiative(UUID id) {}
+
+    void add(UUID initiative, FlowNode step, String grounds) {
+        StepWaiver it = new StepWaiver(UUID.randomUUID(), initiative, step.getId(),
+                Objects.requireNonNullElse(step.getName(), step.getId()), grounds, clock.instant().truncatedTo(ChronoUnit.MICROS));
+        jdbc.sql("INSERT INTO inbox_waiver (id, initiative, element, step, grounds, at) VALUES (?, ?, ?, ?, ?, ?)")
+                .params(it.id(), initiative, it.element(), it.step(), grounds, Timestamp.from(it.at()))
+                .update();
+        trail.record(MigrationRecords.WAIVER.entry(MigrationRecords.WAIVED, it));
+    }
+}

@@ -1,0 +1,318 @@
+package org.hito.modelling.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.camunda.bpm.engine.ManagementService;
+import org.hito.audit.Difference;
+import org.hito.council.rule.Vote;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.initiative.Phase;
+import org.hito.platform.CommunityCalendar;
+import org.hito.testing.Answer;
+import org.hito.testing.ChangedProcess;
+import org.hito.workflow.engine.ModelsUsed;
+import org.hito.workflow.task.TaskOpened;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.context.event.ApplicationEvents;
+import org.springframework.test.context.event.RecordApplicationEvents;
+
+/** The migration of one initiative. */
+@RecordApplicationEvents
+class MigrationIT extends MigrationTestBase {
+
+    private static final String SKIPPED = "STEP_SKIPPED Task_review";
+
+    @Autowired
+    ManagementService jobs;
+
+    @Autowired
+    ModelsUsed modelsUsed;
+
+    @Autowired
+    CommunityCalendar calendar;
+
+    @Autowired
+    ApplicationEvents events;
+
+    @Test
+    void aNewStepAheadIsDoneInItsTurn() {
+        Stage stage = at("formulate-hypothesis");
+        activate(withReview().files());
+        events.clear();
+
+        assertThat(migrate(stage, "WAIVE")).isEmpty();
+
+        assertThat(events.stream(TaskOpened.class)).isEmpty();
+        assertThat(rehearse(stage).path("changes")).isEmpty();
+        creation.work(stage);
+        assertThat(creation.waiting(stage)).containsExactly("review");
+    }
+
+    @Test
+    void aCatchUpTaskComesBeforeTheVoteAndStartsNothingAgain() {
+        Stage stage = at("submit-milestone");
+        activate(withReview().reminder("Task_review", "P2D", "remindDelegate", "").files());
+        assertThat(migrate(stage, "CATCH_UP")).containsExactly(SKIPPED);
+        activate(withReview().files());
+        assertThat(migrate(stage, "CATCH_UP")).containsExactly("TIMER_CHANGED Timer");
+
+        assertThatThrownBy(() -> creation.workOn(stage, "submit-milestone")).hasMessage("problem.migration.catch-up-first");
+        creation.workOn(stage, "review", data -> data.put("opinion", "Sin reparos"));
+        assertThat(creation.waiting(stage)).containsExactly("submit-milestone");
+        creation.work(stage);
+
+        assertThat(dossier(stage, 1)).contains("Sin reparos").doesNotContain("Pasos eximidos");
+    }
+
+    @Test
+    void theCouncilSeesAWaiverInTheNextDossierOnly() {
+        Stage stage = at("identify-actors");
+        activate(withReview().files());
+        assertThat(migrate(stage, "WAIVE")).containsExactly(SKIPPED);
+        activate(withReview().replace("Dé su concepto.", "Opine.").files());
+        assertThat(migrate(stage, "WAIVE")).isEmpty();
+        assertThat(creation.waiting(stage)).containsExactly("identify-actors");
+
+        creation.workUntilNothingWaits(stage);
+        assertThat(creation.openRound(stage).item().text()).contains("Revisión jurídica", GROUNDS);
+        creation.council(stage, Vote.RETURN);
+        creation.workUntilNothingWaits(stage);
+
+        assertThat(dossier(stage, 1)).contains("Pasos eximidos", "Revisión jurídica", GROUNDS);
+        assertThat(dossier(stage, 2)).doesNotContain("Pasos eximidos");
+        assertThat(read(stage.director(), path(stage) + "/dossier.pdf?phase=MOBILISATION&round=1")).startsWith("%PDF");
+        assertThat(read(stage.director(), path(stage) + "/history")).contains("migró la iniciativa");
+        String change = "UPDATE inbox_waiver SET grounds = ? WHERE initiative = ?";
+        jdbc.sql(change).params("Otro", stage.initiative()).update();
+        assertThat(differences()).extracting(Difference::field).containsExactly("grounds");
+        jdbc.sql(change).params(GROUNDS, stage.initiative()).update();
+    }
+
+    @Test
+    void aRemovedOpenStepGivesWayToWhatReplacesItEvenOnHold() {
+        activate(withReview().files());
+        Stage stage = at("review");
+        saveDraft(stage, Map.of("opinion", "A medias"));
+        command(stage, "hold");
+        activate(phase().step(FIRST, "other", DIRECTOR).files());
+
+        assertThat(migrate(stage, "WAIVE")).containsExactly("TASK_REMOVED Task_review", "TASK_ADDED Task_other", "DRAFT_CHANGED Task_review");
+
+        assertThat(creation.waiting(stage)).isEmpty();
+        assertThat(read(stage.director(), "/api" + path(stage) + "/processes")).contains("SUSPENDED");
+        command(stage, "resume");
+        assertThat(creation.waiting(stage)).containsExactly("other");
+        reachesOneVote(stage);
+    }
+
+    @Test
+    void removingTheLastStepOpensTheVoteButNotOnHold() {
+        activateUnchecked(phase().step("UserTask_SubmitMilestone", "review", DIRECTOR).files());
+        Stage stage = at("review");
+        activate(Map.of());
+        command(stage, "hold");
+        assertThat(changes(rehearse(stage))).containsExactly("BLOCKED phase-mobilisation");
+        command(stage, "resume");
+
+        assertThat(migrate(stage, "CATCH_UP")).containsExactly("TASK_REMOVED Task_review");
+
+        reachesOneVote(stage);
+    }
+
+    @Test
+    void itRepairsAnInitiativeThatAFaultyModelBlocked() {
+        activateUnchecked(new Rewiring(withReview()).onlyIf("Task_review", "${neverSet}").files());
+        Stage stage = at("formulate-hypothesis");
+        assertThatThrownBy(() -> creation.work(stage)).isInstanceOf(RuntimeException.class);
+        activate(Map.of());
+
+        migrate(stage, "CATCH_UP");
+
+        reachesOneVote(stage);
+    }
+
+    @Test
+    void aVoteIsNeverSkippedOrCancelled() {
+        Stage working = at("identify-actors");
+        Stage voting = at("submit-milestone");
+        creation.work(voting);
+        Map<String, String> files = new Rewiring(phase()).voteBefore(SECOND).files();
+        files.putAll(new Rewiring(new ChangedProcess("creation/initiative-lifecycle")).remove("CallActivity_ApproveMobilisation").files());
+        activateUnchecked(files);
+        List<String> before = state(working);
+
+        assertThat(changes(rehearse(voting))).containsExactly("BLOCKED CallActivity_ApproveMobilisation");
+        assertThat(changes(rehearse(working))).containsExactly("BLOCKED Before_" + SECOND);
+        assertThat(rehearse(working).path("possible").asBoolean()).isFalse();
+        call(working.director(), 409, path(working) + "/migration", request("WAIVE"));
+        assertThat(state(working)).isEqualTo(before);
+    }
+
+    @Test
+    void aNewConditionReadsAnEarlierAnswerOrWaitsForTheCatchUpTask() {
+        List<Stage> notAsked = List.of(at("identify-actors"), at("identify-actors"));
+        activate(withCheckbox(withReview().files()));
+        List<Stage> asked = List.of(at("review"), at("review"), at("review"));
+        asked.forEach(it -> creation.work(it, data -> data.put("needsPermit", !it.equals(asked.get(1)))));
+        asked.subList(0, 2).forEach(creation::work);
+        activateUnchecked(withCheckbox(new Rewiring(withReview().step(SECOND, "permit", DIRECTOR)).onlyIf("Task_permit", "${needsPermit}").files()));
+
+        assertThat(migrate(asked.get(0), "CATCH_UP")).containsExactly("STEP_SKIPPED Task_permit");
+        assertThat(migrate(asked.get(1), "CATCH_UP")).isEmpty();
+        assertThat(migrate(asked.get(2), "CATCH_UP")).isEmpty();
+        creation.work(asked.get(2));
+        assertThat(creation.waiting(asked.get(2))).containsExactly("permit");
+
+        for (Stage stage : notAsked) {
+            assertThat(migrate(stage, "CATCH_UP")).containsExactly("STEP_SKIPPED Task_permit", SKIPPED);
+            assertThat(creation.waiting(stage)).containsExactlyInAnyOrder("identify-actors", "review");
+            creation.workOn(stage, "review", data -> data.put("needsPermit", stage.equals(notAsked.get(0))));
+        }
+        assertThat(creation.waiting(notAsked.get(1))).containsExactly("identify-actors");
+        creation.workOn(notAsked.get(0), "permit");
+        assertThat(creation.waiting(notAsked.get(0))).containsExactly("identify-actors");
+    }
+
+    @Test
+    void aParallelBranchCanBeAddedAndRemoved() {
+        Stage before = at("assess-environment");
+        activateUnchecked(new Rewiring(withReview()).parallelWithNext("Task_review").files());
+        assertThat(migrate(before, "CATCH_UP")).containsExactly(SKIPPED);
+        creation.workOn(before, "assess-environment");
+        creation.workOn(before, "review");
+        assertThat(creation.waiting(before)).containsExactly("identify-actors");
+
+        Stage bothOpen = at("review");
+        Stage waitsAtJoin = at("review");
+        creation.workOn(waitsAtJoin, "assess-environment");
+        activate(withReview().files());
+        assertThat(changes(rehearse(bothOpen))).containsExactly("BLOCKED " + SECOND);
+        activate(Map.of());
+        migrate(bothOpen, "CATCH_UP");
+        migrate(waitsAtJoin, "CATCH_UP");
+
+        assertThat(creation.waiting(bothOpen)).containsExactly("assess-environment");
+        assertThat(creation.waiting(waitsAtJoin)).containsExactly("identify-actors");
+        List.of(before, bothOpen, waitsAtJoin).forEach(this::reachesOneVote);
+    }
+
+    @Test
+    void anOpenTaskFollowsTheNewModelAndThePastDoesNot() {
+        clock.moveTo(clock.instant());
+        activate(withCheckbox(withReview().files()));
+        Stage stage = at("review");
+        saveDraft(stage, Map.of("opinion", "A medias", "needsPermit", true));
+        String day = "?at=" + calendar.today();
+        clock.advance(Duration.ofDays(2));
+        Supplier<List<String>> past = () -> List.of(
+                read(stage.director(), "/api" + path(stage) + "/processes" + day),
+                read(stage.director(), path(stage) + day).replaceAll("(?s).*id=\"page\"|</main>.*", ""));
+        List<String> before = past.get();
+        activate(phase().step(FIRST, "review", "camunda:candidateGroups=\"director,professional\" camunda:dueDate=\"P5D\"")
+                .replace("Revisión jurídica", "Concepto legal").files());
+
+        assertThat(migrate(stage, "CATCH_UP")).containsExactly("TASK_RENAMED Task_review", "FORM_CHANGED Task_review",
+                "HOLDERS_CHANGED Task_review", "DUE_DATE_CHANGED Task_review", "DRAFT_CHANGED Task_review");
+
+        assertThat(read(creation.member(stage, "PROFESSIONAL"), "/tasks/" + creation.open(stage).get(0).id())).contains("Concepto legal", "A medias");
+        assertThat(past.get()).isEqualTo(before);
+    }
+
+    @Test
+    void aVoteFinishesOnItsModelsAndItsProofKeepsThem() {
+        Stage stage = at("submit-milestone");
+        creation.work(stage);
+        List<String> item = List.of(creation.openRound(stage).item().id().toString());
+        Set<String> before = modelsUsed.of(item);
+        activate(new ChangedProcess("creation/initiative-lifecycle").step("CallActivity_Mobilisation", "review", DIRECTOR).files());
+
+        assertThat(migrate(stage, "CATCH_UP")).containsExactly(SKIPPED, "VOTE_UNCHANGED council-approval");
+
+        creation.council(stage, Vote.APPROVE);
+        creation.workOn(stage, "review");
+        assertThat(creation.initiative(stage).phase()).isEqualTo(Phase.STRATEGY);
+        assertThat(modelsUsed.of(item)).isEqualTo(before).anyMatch(it -> it.startsWith("initiative-lifecycle:"));
+        activate(Map.of());
+        assertThat(migrate(stage, "CATCH_UP")).isEmpty();
+    }
+
+    @Test
+    void aTimerThatHasFiredIsNotSetAgain() {
+        activate(phase().reminder(FIRST, "P2D", "remindDelegate", "").files());
+        Stage fired = at("formulate-hypothesis");
+        Stage waiting = at("formulate-hypothesis");
+        List<String> pending = timers(waiting);
+        timers(fired).forEach(jobs::executeJob);
+        activate(withReview().reminder(FIRST, "P2D", "remindDelegate", "").files());
+
+        migrate(fired, "CATCH_UP");
+        migrate(waiting, "CATCH_UP");
+
+        assertThat(timers(fired)).isEmpty();
+        assertThat(timers(waiting)).hasSize(2).isEqualTo(pending);
+    }
+
+    @Test
+    void onlyItsDirectorAndAdministratorsMigrateItAndOnlyAsRehearsed() {
+        Stage stage = at("formulate-hypothesis");
+        UUID old = releases.active().id();
+        UUID active = activate(withReview().files()).id();
+        UUID admin = creation.person("admin", "ADMINISTRATOR");
+        String migration = path(stage) + "/migration";
+
+        call(creation.member(stage, "PROFESSIONAL"), 403, migration, request("WAIVE"));
+        call(creation.person("stranger", "DIRECTOR"), 404, migration, request("WAIVE"));
+        call(creation.chair(stage), 403, migration + "/rehearsal", Map.of("release", active));
+        call(admin, 409, migration + "/rehearsal", Map.of("release", old));
+        call(admin, 422, migration, request("FORGET"));
+        Map<String, Object> rehearsed = request("WAIVE");
+        rehearsed.put("fingerprint", rehearse(stage).path("fingerprint"));
+        creation.work(stage);
+        call(admin, 409, migration, rehearsed);
+
+        assertThat(Answer.of(mvc, 200, post(migration + "/rehearsal").param("release", active.toString()).with(as.visitor(admin))))
+                .contains("Paso omitido", "Revisión jurídica");
+        Answer.of(mvc, 302, post(migration).param("release", active.toString()).param("grounds", GROUNDS).param("skipped", "WAIVE").with(as.visitor(admin)));
+        assertThat(read(stage.director(), migration)).contains("No hay nada por migrar", GROUNDS);
+    }
+
+    private static Map<String, String> withCheckbox(Map<String, String> files) {
+        files.computeIfPresent("forms/creation/review.form", (name, form) -> form.replace("\"components\": [",
+                """
+                "components": [{"id": "Field_0", "type": "checkbox", "key": "needsPermit", "label": "Requiere permiso"},
+                """));
+        return files;
+    }
+
+    private void saveDraft(Stage stage, Map<String, Object> data) {
+        Answer.of(mvc, 204, put("/api/tasks/{id}/draft", creation.open(stage).get(0).id()).with(as.person(stage.director())),
+                JSON.writeValueAsString(Map.of("data", data)));
+    }
+
+    private String dossier(Stage stage, int round) {
+        return read(creation.chair(stage), path(stage) + "/dossier?phase=MOBILISATION&round=" + round);
+    }
+
+    private void reachesOneVote(Stage stage) {
+        creation.workUntilNothingWaits(stage);
+        assertThat(creation.openRound(stage).item().phase()).isEqualTo(Phase.MOBILISATION);
+        assertThat(creation.trail(stage)).containsOnlyOnce("initiative.milestone-submitted");
+    }
+
+    private List<String> timers(Stage stage) {
+        return jdbc.sql("SELECT j.id_ FROM act_ru_job j JOIN engine_process p ON p.id = j.process_instance_id_ WHERE p.about = ? ORDER BY 1")
+                .param(stage.initiative().toString())
+                .query(String.class)
+                .list();
+    }
+}
