@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /** The guide for one role. Its texts are {@code help.<slug>.<topic>.title} and {@code .steps}, with one step on each line. */
 public enum Guide {
-    DIRECTOR("start", "create", "operate", "projects", "report"),
+    DIRECTOR("start", "create", "operate", "projects", "report", "migrate"),
     COUNCIL("vote", "recuse", "session", "follow"),
     SECRETARY("convene", "session", "minutes", "conditions"),
     AUDITOR("verify", "trace", "proof", "finding"),

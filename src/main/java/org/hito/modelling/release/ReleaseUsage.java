@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.hito.workflow.engine.Models;
-import org.hito.workflow.engine.ModelUsage;
-import org.hito.workflow.engine.ModelUsage.Usage;
+import org.hito.workflow.migration.RunningInstances;
+import org.hito.workflow.migration.RunningInstances.Usage;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -33,13 +33,13 @@ public class ReleaseUsage {
 
     private record AllUsage() {}
 
-    private final ModelUsage instances;
+    private final RunningInstances instances;
     private final ModelReleases releases;
     private final Models models;
     private final JdbcClient jdbc;
     private final Deployments engine;
 
-    ReleaseUsage(ModelUsage instances, ModelReleases releases, Models models, JdbcClient jdbc, Deployments engine) {
+    ReleaseUsage(RunningInstances instances, ModelReleases releases, Models models, JdbcClient jdbc, Deployments engine) {
         this.instances = instances;
         this.releases = releases;
         this.models = models;

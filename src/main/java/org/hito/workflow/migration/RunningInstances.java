@@ -19,10 +19,21 @@ public class RunningInstances {
               JOIN act_re_procdef d ON d.id_ = e.proc_def_id_
             """;
 
+    public record Usage(String process, String definition, String deployment, List<UUID> initiatives) {}
+
     private final JdbcClient jdbc;
 
     RunningInstances(JdbcClient jdbc) {
         this.jdbc = jdbc;
+    }
+
+    /** The process versions on which initiatives have work in progress, apart from open votes. */
+    public List<Usage> usage() {
+        return jdbc.sql("SELECT d.key_ AS process, d.id_ AS definition, d.deployment_id_ AS deployment, array_agg(v.text_) AS initiatives"
+                        + FROM + "WHERE d.key_ <> ALL (?) GROUP BY d.id_")
+                .param(RunningInstance.VOTES.toArray(String[]::new))
+                .query(Rows.of(Usage.class))
+                .list();
     }
 
     /** The deployments that the initiative's work follows, apart from open votes. */
