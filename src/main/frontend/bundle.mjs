@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, extname, join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { brotliCompressSync, gzipSync } from "node:zlib";
+import { brotliCompressSync, constants, gzipSync } from "node:zlib";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const root = resolve(here, "../../..");
@@ -14,6 +14,15 @@ const speakers = [
   [join(root, "src/main/java"), ".java"],
   [join(here, "js"), ".js"],
 ];
+
+const FONTS = {
+  "figtree.woff2": "@fontsource-variable/figtree/files/figtree-latin-wght-normal.woff2",
+  "bpmn.woff2": "bpmn-js/dist/assets/bpmn-font/font/bpmn.woff2",
+  "dmn.woff2": "dmn-js/dist/assets/dmn-font/font/dmn.woff2",
+};
+
+/** The editors are large and rarely loaded, so their files use a Brotli level that keeps the build fast. */
+const FAST_BROTLI = 5;
 
 export async function build(target) {
   if (!target) {
@@ -37,12 +46,18 @@ export async function build(target) {
   for (const image of readdirSync(join(here, "img"))) {
     assets.add(image, readFileSync(join(here, "img", image)));
   }
-  const font = assets.add("figtree.woff2", readFileSync(fontFile()));
+  for (const [font, file] of Object.entries(FONTS)) {
+    assets.add(font, readFileSync(join(here, "node_modules", file)));
+  }
   for (const script of ["app.js", "diagram.js", "charts.js", "door.js", "door-worker.js"]) {
     assets.add(script, await bundleScript(esbuild, join(here, "js", script)));
   }
   for (const sheet of ["app.css", "diagram.css", "public.css"]) {
-    assets.add(sheet, await bundleStyle(esbuild, join(here, "css", sheet), font, words));
+    assets.add(sheet, await bundleStyle(esbuild, join(here, "css", sheet), assets, words));
+  }
+  for (const editor of ["process-editor", "form-editor", "table-editor"]) {
+    assets.add(editor + ".js", await bundleScript(esbuild, join(here, "js/editor", editor + ".js")), FAST_BROTLI);
+    assets.add(editor + ".css", await bundleStyle(esbuild, join(here, "css/editor", editor + ".css"), assets, words), FAST_BROTLI);
   }
   assets.finish();
   writeFileSync(stamp, state);
@@ -135,10 +150,10 @@ async function bundleScript(esbuild, entry) {
 }
 
 /** Our own sheets come whole; of Tabler only what some page speaks of, or it would be most of the first view. */
-async function bundleStyle(esbuild, entry, font, words) {
+async function bundleStyle(esbuild, entry, assets, words) {
   const bundled = await bundleSheet(esbuild, dirname(entry), styleSource(entry));
   const base = basename(entry) === "app.css" ? await usedOfTabler(esbuild, words) : "";
-  const text = base + bundled.replaceAll("/assets/figtree.woff2", font);
+  const text = base + bundled.replace(/\/assets\/(\w+\.woff2)/g, (path, font) => assets.names[font]);
   return (await esbuild.transform(text, { loader: "css", minify: true })).code;
 }
 
@@ -173,10 +188,6 @@ function styleSource(entry) {
   return basename(entry) === "app.css" ? own + forms : own;
 }
 
-function fontFile() {
-  return join(here, "node_modules/@fontsource-variable/figtree/files/figtree-latin-wght-normal.woff2");
-}
-
 function sprite() {
   const names = readFileSync(join(here, "icons.txt"), "utf8").split("\n").map((line) => line.trim()).filter((line) => line && !line.startsWith("#"));
   const symbols = [...new Set(names)].map((name) => {
@@ -201,7 +212,7 @@ class Assets {
   constructor(out) {
     this.out = out;
   }
-  add(name, content) {
+  add(name, content, quality = constants.BROTLI_MAX_QUALITY) {
     const bytes = Buffer.from(content);
     const hash = createHash("sha256").update(bytes).digest("hex").slice(0, 10);
     const kind = extname(name);
@@ -209,7 +220,7 @@ class Assets {
     writeFileSync(join(this.out, hashed), bytes);
     if (kind !== ".woff2" && kind !== ".png") {
       writeFileSync(join(this.out, hashed + ".gz"), gzipSync(bytes, { level: 9 }));
-      writeFileSync(join(this.out, hashed + ".br"), brotliCompressSync(bytes));
+      writeFileSync(join(this.out, hashed + ".br"), brotliCompressSync(bytes, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } }));
     }
     this.names[name] = hashed;
     return hashed;

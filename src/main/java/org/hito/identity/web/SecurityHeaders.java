@@ -1,5 +1,6 @@
 package org.hito.identity.web;
 
+import java.util.regex.Pattern;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configurers.HeadersConfigurer;
 import org.springframework.security.web.header.writers.CrossOriginOpenerPolicyHeaderWriter.CrossOriginOpenerPolicy;
@@ -25,6 +26,19 @@ final class SecurityHeaders {
     /** The page of the OpenAPI document brings its own styles along; its scripts are held to the same rule as all others. */
     private static final String OF_API_PAGE = CONTENT.replace("style-src 'self'", "style-src 'self' 'unsafe-inline'");
 
+    private static final Pattern MODEL_EDITOR = Pattern.compile("/model-releases/[^/]+/edit");
+
+    /** The watermark of dmn-js and its dialog have fixed style attributes, and its licence forbids changing them. */
+    private static final String OF_MODEL_EDITOR = String.join(
+            " ",
+            CONTENT + "; style-src-attr 'unsafe-hashes'",
+            "'sha256-CA/eh4+2R0J7cEQ14gBMtx834RIOjzMUqCM+evtrkp4='",
+            "'sha256-r3vOsuepBDg6tz/cOusiNJ9Y4Lp9hGQTT7pzDks1Xxc='",
+            "'sha256-ZG9bHUWWXDZyu7zfItuLwGK+cah/hweM0RfXpZpxZVM='",
+            "'sha256-JpvvTIK7ulxf/3oA+AUuVbO9Labs8npGWGm9X9nGIWw='",
+            "'sha256-9OIpRRx0bq4t4s2zyqbocMNwedniLDaxLB+FlLIjNgM='",
+            "'sha256-GAdrtwahSjGXI0UQQnfyEVtPn+wfgQxvyrjyQuByfuU='");
+
     private SecurityHeaders() {}
 
     static void writeForApiPage(HeadersConfigurer<HttpSecurity> headers) {
@@ -33,6 +47,11 @@ final class SecurityHeaders {
 
     static void write(HeadersConfigurer<HttpSecurity> headers) {
         write(headers, CONTENT);
+        headers.addHeaderWriter((request, response) -> {
+            if (MODEL_EDITOR.matcher(request.getServletPath()).matches()) {
+                response.setHeader("Content-Security-Policy", OF_MODEL_EDITOR);
+            }
+        });
     }
 
     private static void write(HeadersConfigurer<HttpSecurity> headers, String content) {

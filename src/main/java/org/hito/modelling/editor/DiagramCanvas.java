@@ -1,0 +1,190 @@
+package org.hito.modelling.editor;
+
+import java.awt.Point;
+import java.awt.Rectangle;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.w3c.dom.Element;
+
+/** Reads and changes the shapes and edges of a BPMN file. */
+final class DiagramCanvas {
+
+    enum Axis {
+        X("x", "width"),
+        Y("y", "height");
+
+        private final String position;
+        private final String size;
+
+        Axis(String position, String size) {
+            this.position = position;
+            this.size = size;
+        }
+    }
+
+    private static final String DC = "http://www.omg.org/spec/DD/20100524/DC";
+    private static final String DI = "http://www.omg.org/spec/DD/20100524/DI";
+    private static final String ELEMENT = "bpmnElement";
+    private static final int LABEL_WIDTH = 90;
+    private static final int LABEL_MARGIN = 5;
+    private static final int LINE_HEIGHT = 14;
+    private static final int LINE_LENGTH = 14;
+
+    private final ModelXml model;
+
+    DiagramCanvas(ModelXml model) {
+        this.model = model;
+    }
+
+    Rectangle bounds(Element node) {
+        return boundsOf(drawing(node).orElseThrow(UnreadableFile::new));
+    }
+
+    List<Point> waypoints(Element flow) {
+        return drawing(flow).map(DiagramCanvas::pointsOf).filter(it -> it.size() > 1).orElseThrow(UnreadableFile::new);
+    }
+
+    /** The vertical centres of all nodes. */
+    Stream<Integer> rows() {
+        return nodes().map(it -> (int) boundsOf(it).getCenterY()).distinct();
+    }
+
+    /** Whether no node and no flow but the ignored one touches the area. A container may surround it. */
+    boolean isFree(Rectangle area, Element ignoredFlow) {
+        return nodes().map(DiagramCanvas::boundsOf).noneMatch(area::intersects)
+                && model.all("BPMNEdge").stream().filter(it -> !it.getAttribute(ELEMENT).equals(ModelXml.id(ignoredFlow)))
+                        .map(DiagramCanvas::pointsOf).noneMatch(it -> crosses(it, area))
+                && model.where("BPMNShape", "isExpanded", "true").stream().map(DiagramCanvas::boundsOf)
+                        .noneMatch(it -> it.intersects(area) && !it.contains(bounds(model.where("*", "id", ignoredFlow.getAttribute("sourceRef")).get(0))));
+    }
+
+    static boolean crosses(List<Point> route, Rectangle area) {
+        return IntStream.range(1, route.size()).anyMatch(i -> area.intersectsLine(route.get(i - 1).x, route.get(i - 1).y, route.get(i).x, route.get(i).y));
+    }
+
+    /** Moves everything beyond the cut and stretches the containers that span it, like the space tool of a modeler. */
+    void insertSpace(Axis axis, int cut, int distance) {
+        Map<String, Boolean> moved = new HashMap<>();
+        for (Element shape : model.all("BPMNShape")) {
+            Element bounds = ModelXml.firstBelow(shape, "Bounds");
+            int start = number(bounds, axis.position);
+            int size = number(bounds, axis.size);
+            if (isContainer(shape) && start <= cut && cut < start + size) {
+                add(bounds, axis.size, distance);
+                continue;
+            }
+            boolean moves = start + size / 2 > cut;
+            moved.put(shape.getAttribute(ELEMENT), moves);
+            ModelXml.below(shape, "Bounds").forEach(it -> add(it, axis.position, moves ? distance : 0));
+        }
+        for (Element edge : model.all("BPMNEdge")) {
+            List<Element> points = ModelXml.below(edge, "waypoint");
+            for (Element point : Stream.concat(points.stream(), ModelXml.below(edge, "Bounds").stream()).toList()) {
+                boolean beyond = number(point, axis.position) > cut;
+                add(point, axis.position, moved.getOrDefault(dockedTo(edge, points, point), beyond) ? distance : 0);
+            }
+        }
+    }
+
+    Element drawShape(Element node, Rectangle bounds) {
+        Element shape = redraw(node, "BPMNShape");
+        appendBounds(shape, bounds);
+        return shape;
+    }
+
+    /** Leaves out the points at which the route does not turn. */
+    void drawEdge(Element flow, List<Point> route) {
+        Element edge = redraw(flow, "BPMNEdge");
+        Point last = route.get(0);
+        for (int i = 0; i < route.size(); i++) {
+            Point point = route.get(i);
+            if (i == 0 || i == route.size() - 1 || !isStraight(last, point, route.get(i + 1))) {
+                appendPoint(edge, DI, "waypoint", point);
+                last = point;
+            }
+        }
+    }
+
+    void drawLabel(Element element, Point anchor, boolean above) {
+        int height = LINE_HEIGHT * (1 + element.getAttribute("name").length() / LINE_LENGTH);
+        int top = above ? anchor.y - LABEL_MARGIN - height : anchor.y + LABEL_MARGIN;
+        appendBounds(model.append(drawing(element).orElseThrow(), "BPMNLabel"), new Rectangle(anchor.x - LABEL_WIDTH / 2, top, LABEL_WIDTH, height));
+    }
+
+    /** The id of the node at which the point starts or ends its edge; empty for a bend. */
+    private String dockedTo(Element edge, List<Element> points, Element point) {
+        int index = points.indexOf(point);
+        if (index != 0 && index != points.size() - 1) {
+            return "";
+        }
+        return model.where("*", "id", edge.getAttribute(ELEMENT)).stream().findFirst()
+                .map(it -> it.getAttribute(index == 0 ? "sourceRef" : "targetRef")).orElse("");
+    }
+
+    private Optional<Element> drawing(Element element) {
+        return model.where("*", ELEMENT, ModelXml.id(element)).stream().findFirst();
+    }
+
+    /** The element's shape or edge without content, created if it has none. */
+    private Element redraw(Element element, String type) {
+        Element drawing = drawing(element).orElseGet(() -> {
+            Element created = model.append(model.first("BPMNPlane"), type);
+            created.setAttribute("id", model.freeId(ModelXml.id(element) + "_di"));
+            created.setAttribute(ELEMENT, ModelXml.id(element));
+            return created;
+        });
+        drawing.setTextContent("");
+        return drawing;
+    }
+
+    private Stream<Element> nodes() {
+        return model.all("BPMNShape").stream().filter(it -> !isContainer(it));
+    }
+
+    private void appendBounds(Element parent, Rectangle box) {
+        Element bounds = appendPoint(parent, DC, "Bounds", box.getLocation());
+        bounds.setAttribute("width", String.valueOf(box.width));
+        bounds.setAttribute("height", String.valueOf(box.height));
+    }
+
+    private Element appendPoint(Element parent, String namespace, String name, Point point) {
+        Element child = model.create(namespace, name);
+        child.setAttribute("x", String.valueOf(point.x));
+        child.setAttribute("y", String.valueOf(point.y));
+        return (Element) parent.appendChild(child);
+    }
+
+    /** A pool, a lane or an expanded subprocess. */
+    private static boolean isContainer(Element shape) {
+        return shape.hasAttribute("isHorizontal") || shape.getAttribute("isExpanded").equals("true");
+    }
+
+    private static boolean isStraight(Point from, Point via, Point to) {
+        return via.equals(from) || via.equals(to) || (from.x == via.x && via.x == to.x) || (from.y == via.y && via.y == to.y);
+    }
+
+    private static Rectangle boundsOf(Element shape) {
+        Element bounds = ModelXml.firstBelow(shape, "Bounds");
+        return new Rectangle(number(bounds, "x"), number(bounds, "y"), number(bounds, "width"), number(bounds, "height"));
+    }
+
+    private static List<Point> pointsOf(Element edge) {
+        return ModelXml.below(edge, "waypoint").stream().map(it -> new Point(number(it, "x"), number(it, "y"))).toList();
+    }
+
+    private static void add(Element element, String attribute, int amount) {
+        element.setAttribute(attribute, String.valueOf(number(element, attribute) + amount));
+    }
+
+    private static int number(Element element, String attribute) {
+        try {
+            return Math.round(Float.parseFloat(element.getAttribute(attribute)));
+        } catch (NumberFormatException malformed) {
+            throw new UnreadableFile();
+        }
+    }
+}

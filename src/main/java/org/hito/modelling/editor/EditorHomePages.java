@@ -1,0 +1,86 @@
+package org.hito.modelling.editor;
+
+import java.io.IOException;
+import java.text.Collator;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.hito.command.NotACommand;
+import org.hito.modelling.release.ModelRelease;
+import org.hito.modelling.release.ModelReleases;
+import org.hito.platform.BadInput;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** The start page of the editor, and new files. */
+@Controller
+class EditorHomePages {
+
+    private static final int MAX_TITLE = 80;
+
+    record FileLine(String name, String title, DraftFile.Type type, String folder, boolean own) {}
+
+    private final Drafts drafts;
+    private final DraftTexts texts;
+    private final ModelReleases releases;
+
+    EditorHomePages(Drafts drafts, DraftTexts texts, ModelReleases releases) {
+        this.drafts = drafts;
+        this.texts = texts;
+        this.releases = releases;
+    }
+
+    @GetMapping("/model-releases/{id}/edit")
+    String home(@PathVariable String id, Model model, Locale locale) {
+        ModelRelease release = drafts.editable(id);
+        // The phases and their forms are changed most often, so they come first.
+        List<FileLine> files = DraftFile.all(releases.ownFiles(release.id())).stream()
+                .map(it -> new FileLine(it.name(), texts.title(it), it.type(), it.folder(), it.isOwn()))
+                .sorted(Comparator.comparing((FileLine it) -> !it.name().matches("forms/creation/.*|.*/phase-.*")).thenComparing(FileLine::title, Collator.getInstance(locale)))
+                .toList();
+        Map<DraftFile.Type, Map<String, List<FileLine>>> byType = files.stream().collect(Collectors.groupingBy(
+                FileLine::type, TreeMap::new, Collectors.groupingBy(FileLine::folder, LinkedHashMap::new, Collectors.toList())));
+        model.addAttribute("release", release).addAttribute("files", byType)
+                .addAttribute("processes", byType.get(DraftFile.Type.PROCESS))
+                .addAttribute("ownFiles", files.stream().filter(FileLine::own).toList())
+                .addAttribute("maxTitle", MAX_TITLE)
+                .addAttribute("problems", releases.problems(release));
+        return "model-editor/home";
+    }
+
+    /** Adds an empty form or a decision table where the given process finds it. */
+    @PostMapping("/model-releases/{id}/edit/new")
+    @NotACommand(value = NotACommand.Reason.UPLOAD, api = Drafts.API)
+    String create(@PathVariable String id, @RequestParam(defaultValue = "") String file, @RequestParam(defaultValue = "") String title,
+            @RequestParam(defaultValue = "false") boolean table, RedirectAttributes redirect) throws IOException {
+        ModelRelease release = drafts.editable(id);
+        DraftFile process = drafts.file(release, file);
+        if (title.isBlank() || title.length() > MAX_TITLE || title.chars().anyMatch(Character::isISOControl)) {
+            throw new BadInput("problem.model-editor-title", MAX_TITLE);
+        }
+        String fileId = process.freeFileId(title);
+        DraftFile created = table
+                ? new DraftFile("bpmn/" + process.folder() + "/" + fileId + ".dmn", process.own()).withContent(newTable(fileId, title.strip()))
+                : process.formNamed(fileId).withContent(FormJson.create(fileId, title.strip()).bytes());
+        drafts.save(release, created);
+        redirect.addAttribute("file", created.name());
+        return "redirect:/model-releases/{id}/edit";
+    }
+
+    private static byte[] newTable(String id, String title) throws IOException {
+        ModelXml table = new ModelXml(new ClassPathResource("model-editor/new-table.xml").getContentAsByteArray());
+        table.first("decision").setAttribute("id", id);
+        table.first("decision").setAttribute("name", title);
+        return table.bytes();
+    }
+}

@@ -1,0 +1,24 @@
+package org.hito.modelling.editor;
+
+import java.util.List;
+import org.hito.form.FormSchema;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A common change to one element of a file, made with an ordinary form. */
+interface GuidedChange {
+
+    /** An element that the change can be applied to. */
+    record Item(String element, String label, String note) {}
+
+    /** The form that asks for the change, with its initial values. */
+    record Prompt(FormSchema schema, ObjectNode initial) {}
+
+    DraftFile.Type type();
+
+    List<Item> items(DraftFile file);
+
+    Prompt prompt(DraftFile file, String element);
+
+    /** Returns the changed file. The answers have been validated against the prompt. */
+    DraftFile apply(DraftFile file, String element, ObjectNode answers);
+}
