@@ -82,6 +82,8 @@ final class FormCheck {
                 faults.add(ModelFault.error(file, path, "field-removed"));
             } else if (kept != null && kept.type() != field.type()) {
                 faults.add(ModelFault.error(file, path, "field-type", field.type().camundaName()));
+            } else if (kept != null && becameOptional(field, kept) && NeededAnswers.includes(record(standard.id()), field)) {
+                faults.add(ModelFault.warning(file, path, "field-needed", kept.label()));
             }
         });
         if (read.contains(record(form.id()))) {
@@ -89,6 +91,10 @@ final class FormCheck {
                     .filter(it -> !before.containsKey(it))
                     .forEach(it -> faults.add(ModelFault.error(file, it, "field-added")));
         }
+    }
+
+    private static boolean becameOptional(FormField before, FormField now) {
+        return before.required() && (!now.required() || (before.hide().isEmpty() && now.hide().isPresent()));
     }
 
     static Map<String, FormField> answers(List<FormField> fields, Map<String, FormField> found) {

@@ -37,13 +37,25 @@ class GuidedChangesIT extends ReleaseTestBase {
     }
 
     @Test
-    void aQuestionIsRewordedInBothLanguagesAndMadeOptional() throws Exception {
-        send(change(FORM, "decision", "label=¿Se <b>cumplió</b>?", "labelEnglish=Was it met?", "options[0].label=Cumplida", "options[0].labelEnglish=Met", "options[1].label=Pendiente"), 302);
+    void aQuestionIsRewordedInBothLanguages() throws Exception {
+        send(change(FORM, "decision", "label=¿Se <b>cumplió</b>?", "labelEnglish=Was it met?", "required=true", "options[0].label=Cumplida", "options[0].labelEnglish=Met", "options[1].label=Pendiente"), 302);
 
-        assertThat(file(FORM).schema().orElseThrow().field("decision").orElseThrow().required()).isFalse();
         assertThat(send(get("/preview", FORM).header("Accept-Language", "es"), 200)).contains("¿Se &lt;b&gt;cumplió", "Cumplida");
         assertThat(send(get("/preview", FORM).header("Accept-Language", "en"), 200)).contains("Was it met?", "Pendiente");
         assertThat(releases.problems(draft)).isEmpty();
+    }
+
+    @Test
+    void aQuestionBecomesOptionalUnlessHitoNeedsItsAnswer() throws Exception {
+        String vision = "forms/creation/define-vision.form";
+        send(change(vision, "vision", "label=Visión"), 302);
+
+        assertThat(file(vision).schema().orElseThrow().field("vision").orElseThrow().required()).isFalse();
+        assertThat(releases.problems(draft)).isEmpty();
+
+        send(change("forms/creation/identify-actors.form", "actors.name", "label=Nombre"), 302);
+
+        assertThat(releases.problems(draft)).extracting(ModelFault::key).containsExactly("field-needed");
     }
 
     @Test
