@@ -101,7 +101,10 @@ class ModelEditorsIT extends ReleaseTestBase {
     void aCellOfATableIsChanged() {
         open(TABLE);
         page.click("td:has-text('<= 10')");
-        page.fill("td .cm-content:focus", "<= 15");
+        // Replacing the whole cell makes Chromium itself try an inline colour, which the policy blocks without harm.
+        page.press("td .cm-content:focus", "End");
+        page.keyboard().press("Backspace");
+        page.keyboard().type("5");
         save();
 
         assertThat(saved(TABLE)).contains("&lt;= 15");

@@ -1,0 +1,107 @@
+package org.hito.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import java.util.UUID;
+import org.hito.council.body.Bodies;
+import org.hito.council.body.Seat;
+import org.hito.council.round.RoundList;
+import org.hito.creation.phase.CreationScene;
+import org.hito.modelling.release.ModelRelease;
+import org.hito.modelling.release.ReleaseStatus;
+import org.hito.testing.ReleaseTestBase;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.beans.factory.annotation.Autowired;
+
+/** A chamber changes its process from draft to migration in the browser, with no restart and no file access. */
+@ExtendWith(Browsers.class)
+class OwnProcessIT extends ReleaseTestBase {
+
+    private static final String REVIEW = "Revisión jurídica";
+    private static final String CONFIRM = "#confirmation button[type=submit]";
+
+    @Autowired
+    Bodies bodies;
+
+    @Autowired
+    RoundList rounds;
+
+    @Test
+    void aConditionalLegalReviewReachesRunningInitiatives() {
+        CreationScene.Stage reviewed = creation.registered();
+        CreationScene.Stage exempt = creation.registered();
+        try (Visitor admin = Visitor.withSession(port, Visitor.Screen.PHONE, as.session("admin"));
+                Visitor lawyer = Visitor.withSession(port, Visitor.Screen.DESK, as.session("counsel"))) {
+            createGroup(admin);
+            String release = admin.open("/model-releases").press("form[action$='/drafts'] button").path();
+            addReview(admin);
+            admin.open(release).press("form[action$='/submit'] button").press(CONFIRM);
+            approve(releases.get(UUID.fromString(release.substring(release.lastIndexOf('/') + 1))));
+            admin.open(release).press("form[action$='/activate'] button").press(CONFIRM);
+            assertThat(releases.active().path()).isEqualTo(release);
+            migrate(admin, reviewed);
+            migrate(admin, exempt);
+
+            assess(exempt, "MEDIUM");
+            assertThat(creation.waiting(exempt)).contains("identify-actors");
+            assess(reviewed, "HIGH");
+            assertThat(creation.waiting(reviewed)).doesNotContain("identify-actors");
+
+            lawyer.open("/inbox").press("main a:has-text('" + REVIEW + "')");
+            assertThat(lawyer.text()).contains(creation.initiative(reviewed).name(), "Concepto jurídico");
+            lawyer.answerEverything("No hay impedimentos legales.");
+            lawyer.press("button[value=complete]");
+            assertThat(creation.waiting(reviewed)).contains("identify-actors");
+        }
+    }
+
+    private static void createGroup(Visitor admin) {
+        admin.open("/task-groups/new");
+        admin.page.fill("[name=name]", "Oficina jurídica");
+        admin.page.fill("[name=key]", "legal-office");
+        admin.page.check("[name=members][value=counsel]");
+        admin.press("main button.btn-primary");
+    }
+
+    private static void addReview(Visitor admin) {
+        Page page = admin.page;
+        admin.press("a[href$='/edit']").mustBeSound();
+        page.selectOption("#file-PROCESS", "bpmn/creation/phase-mobilisation.bpmn");
+        admin.press("form:has(#file-PROCESS) .btn-primary").mustBeSound();
+        admin.press("a[href*='/change'][href$=UserTask_AssessEnvironment]").mustBeSound();
+        page.fill("[name=name]", REVIEW);
+        page.fill("[name=nameEnglish]", "Legal review");
+        page.fill("[name=instructions]", "Revise los permisos que requiere la iniciativa.");
+        page.selectOption("[name=who]", "legal-office");
+        page.fill("[name=dueDays]", "5");
+        page.selectOption("[name=condition]", "publicResources == 'HIGH'");
+        page.fill("[name='questions[0].label']", "Concepto jurídico");
+        assertThat(admin.press("button[value=save]").text()).contains("Legal review", "has no problems");
+    }
+
+    private void approve(ModelRelease release) {
+        UUID round = rounds.last(release.item()).orElseThrow().id();
+        for (Seat seat : bodies.seats(bodies.communityCouncil().orElseThrow())) {
+            if (seat.holder() != null && releases.get(release.id()).status() == ReleaseStatus.SUBMITTED) {
+                try (Visitor member = Visitor.withSession(port, Visitor.Screen.DESK, as.cookie(seat.holder()).getValue())) {
+                    assertThat(member.open(release.path() + "/changes").text()).contains(REVIEW);
+                    member.open("/rounds/" + round).page.check("input[name=vote][value=APPROVE]");
+                    member.press("form:has(input[name=vote]) button.btn-primary");
+                }
+            }
+        }
+    }
+
+    private static void migrate(Visitor admin, CreationScene.Stage stage) {
+        admin.open("/initiatives/" + stage.initiative() + "/migration").press("#rehearse");
+        admin.page.fill("#grounds", "El consejo aprobó la revisión jurídica.");
+        admin.press("#migrate");
+    }
+
+    private void assess(CreationScene.Stage stage, String answer) {
+        creation.workUntil(stage, "assess-environment");
+        creation.workOn(stage, "assess-environment", answers -> answers.put("publicResources", answer));
+    }
+}
