@@ -64,7 +64,7 @@ public class Incidents {
                 models.name(incident.process(), language),
                 incident.element().equals(incident.process())
                         ? texts.getMessage("model-incident.start", null, language)
-                        : models.label(incident.process(), incident.definition(), incident.element(), language),
+                        : models.labelIn( incident.definition(), incident.element(), language),
                 incident.since(),
                 texts.getMessage("model-incident.cause." + incident.cause(), new Object[] {incident.detail()}, language),
                 false,

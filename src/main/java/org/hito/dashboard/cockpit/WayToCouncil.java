@@ -76,7 +76,7 @@ class WayToCouncil {
                 .takeWhile(it -> !SUBMIT.contains(it))
                 .filter(it -> !now.contains(it))
                 .map(it -> new Lack(
-                        models.label(open.get(0).process(), definition, it, locale),
+                        models.labelIn(definition, it, locale),
                         papers(definition, TaskRow.kebab(it)),
                         null))
                 .forEach(lacks::add);

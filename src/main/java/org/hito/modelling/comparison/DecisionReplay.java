@@ -1,5 +1,6 @@
 package org.hito.modelling.comparison;
 
+import org.hito.workflow.region.ModelFiles;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -69,7 +70,7 @@ public class DecisionReplay {
         }
         FileSet active = comparison.files(releases.active());
         FileSet proposed = comparison.files(release);
-        List<Recorded> recorded = evaluations.latest(tables.stream().map(FileSet::key).toList());
+        List<Recorded> recorded = evaluations.latest(tables.stream().map(ModelFiles::id).toList());
         Map<String, List<Replay>> replays = new LinkedHashMap<>();
         tables.forEach(file -> replays.put(file, replay(file, active, proposed, recorded)));
         List<HistoryEntry> readable = history.fullyReadable(replays.values().stream()
@@ -85,7 +86,7 @@ public class DecisionReplay {
     }
 
     private List<Replay> replay(String file, FileSet active, FileSet proposed, List<Recorded> recorded) {
-        String decision = FileSet.key(file);
+        String decision = ModelFiles.id(file);
         DecisionTrial before = trials.get(new Source(decision, ByteBuffer.wrap(active.content(file))));
         DecisionTrial after = trials.get(new Source(decision, ByteBuffer.wrap(proposed.content(file))));
         return recorded.stream()
@@ -95,7 +96,7 @@ public class DecisionReplay {
     }
 
     private TableImpact impact(String file, FileSet proposed, List<Replay> replays, Map<HistoryEntry, Told> readable, Map<UUID, String> names) {
-        TableOutline table = new TableOutline(FileSet.key(file), proposed.content(file), proposed.wording());
+        TableOutline table = new TableOutline(ModelFiles.id(file), proposed.content(file), proposed.wording());
         List<Replay> different = replays.stream().filter(Replay::differs).toList();
         List<ReplayedCase> cases = new ArrayList<>();
         for (Replay replay : different) {

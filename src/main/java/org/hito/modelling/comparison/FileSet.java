@@ -1,5 +1,6 @@
 package org.hito.modelling.comparison;
 
+import org.hito.workflow.region.ModelFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -24,10 +25,7 @@ record FileSet(Map<String, byte[]> files, Wording wording) {
 
     private static final Pattern COMPARED = Pattern.compile(".*\\.(bpmn|dmn|form|properties)");
 
-    /** The id of the process, decision or form that a file defines. */
-    static String key(String file) {
-        return file.substring(file.lastIndexOf('/') + 1, file.lastIndexOf('.'));
-    }
+    
 
     byte[] content(String file) {
         return Objects.requireNonNull(files.get(file));
@@ -64,8 +62,8 @@ record FileSet(Map<String, byte[]> files, Wording wording) {
             return Outline.EMPTY;
         }
         return switch (file.substring(file.lastIndexOf('.'))) {
-            case ".bpmn" -> new ProcessOutline(key(file), content, this::form, wording).outline();
-            case ".dmn" -> new TableOutline(key(file), content, wording).outline();
+            case ".bpmn" -> new ProcessOutline(ModelFiles.id(file), content, this::form, wording).outline();
+            case ".dmn" -> new TableOutline(ModelFiles.id(file), content, wording).outline();
             case ".form" -> new FormOutline(file, content, wording).outline();
             default -> translations(file, content);
         };
@@ -92,7 +90,7 @@ record FileSet(Map<String, byte[]> files, Wording wording) {
             part.put("translation", wording.label("text"), text, text);
             parts.add(part);
         }
-        return new Outline(wording.textOr("translations." + key(file), file), parts, List.of());
+        return new Outline(wording.textOr("translations." + ModelFiles.id(file), file), parts, List.of());
     }
 
     /** A draft may contain a broken file, which the model check reports. */

@@ -2,6 +2,7 @@ package org.hito.modelling.editor;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import org.hito.workflow.region.ModelFiles;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,7 +44,7 @@ record DraftFile(String name, SortedMap<String, byte[]> own) {
 
     /** The id of the process, form or table, which is also its file name. */
     String id() {
-        return name.substring(name.lastIndexOf('/') + 1, name.lastIndexOf('.'));
+        return ModelFiles.id(name);
     }
 
     /** The key of the title, and the beginning of all other text keys of the file. */

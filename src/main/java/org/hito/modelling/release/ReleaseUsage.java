@@ -1,5 +1,6 @@
 package org.hito.modelling.release;
 
+import org.hito.workflow.region.ModelFiles;
 import org.hito.workflow.engine.Deployments;
 import java.text.Collator;
 import java.util.Comparator;
@@ -78,7 +79,7 @@ public class ReleaseUsage {
     }
 
     private Optional<ActiveModel> activeModel(String file, boolean own, Locale locale) {
-        String process = file.substring(file.lastIndexOf('/') + 1, file.lastIndexOf('.'));
+        String process = ModelFiles.id(file);
         return models.latestId(process).map(latest -> new ActiveModel(
                 models.name(process, locale), file, own, models.version(latest),
                 matching(it -> it.definition().equals(latest)).size(),

@@ -1,5 +1,6 @@
 package org.hito.modelling.release;
 
+import org.hito.workflow.region.ModelFiles;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
@@ -74,7 +75,7 @@ final class UploadedFiles {
         Matcher laidOut = LAID_OUT.matcher(path);
         if (laidOut.matches()) {
             String name = laidOut.group(1).toLowerCase(Locale.ROOT) + stem + ending;
-            return known(name).orElse(name);
+            return known(name).orElse(ModelFiles.spelledLikeId(name, content));
         }
         // Camunda Modeler proposes names such as diagram_1.bpmn, so the id decides.
         String byId = "/" + id(ending, content).orElse(stem) + ending;
@@ -90,10 +91,6 @@ final class UploadedFiles {
         if (!ending.equals(".form")) {
             return MODEL_ID.matcher(new String(content, StandardCharsets.UTF_8)).results().findFirst().map(it -> it.group(1));
         }
-        try {
-            return JsonMapper.shared().readTree(content).path("id").stringValueOpt();
-        } catch (JacksonException malformed) {
-            return Optional.empty();
-        }
+        return ModelFiles.formId(content);
     }
 }

@@ -77,7 +77,7 @@ class CamundaModels implements Models {
     @Override
     public String label(String process, String elementId, Locale locale) {
         return latestId(process)
-                .map(id -> label(process, lastWith(id, elementId), elementId, locale))
+                .map(id -> labelIn(lastWith(id, elementId), elementId, locale))
                 .orElse(elementId);
     }
 
@@ -110,11 +110,7 @@ class CamundaModels implements Models {
     }
 
     @Override
-    public String label(String process, String processDefinitionId, String elementId, Locale locale) {
-        return labelIn(processDefinitionId, elementId, locale);
-    }
-
-    private String labelIn(String definitionId, String elementId, Locale locale) {
+    public String labelIn(String definitionId, String elementId, Locale locale) {
         String translated = translation(definitionId, elementId, locale);
         return translated != null ? translated : named(definitionId, elementId);
     }

@@ -47,7 +47,7 @@ public class ExternalTasks {
         return rows.stream()
                 .map(it -> new Waiting(
                         models.name(it.process(), locale),
-                        models.label(it.process(), it.definition(), it.element(), locale),
+                        models.labelIn( it.definition(), it.element(), locale),
                         it.topic(),
                         it.count(),
                         it.since()))

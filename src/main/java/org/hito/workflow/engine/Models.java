@@ -34,7 +34,7 @@ public interface Models {
     String label(String process, String elementId, Locale locale);
 
     /** What an element is called in the version of the process that an instance runs with. */
-    String label(String process, String processDefinitionId, String elementId, Locale locale);
+    String labelIn(String processDefinitionId, String elementId, Locale locale);
 
     /** Keys of all processes. */
     java.util.List<String> processes();

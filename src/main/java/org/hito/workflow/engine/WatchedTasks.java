@@ -34,12 +34,7 @@ class WatchedTasks extends AbstractCamundaConfiguration {
 
     @Override
     public void preInit(SpringProcessEngineConfiguration engine) {
-        List<BpmnParseListener> listeners = new ArrayList<>();
-        if (engine.getCustomPostBPMNParseListeners() != null) {
-            listeners.addAll(engine.getCustomPostBPMNParseListeners());
-        }
-        listeners.add(new Attach());
-        engine.setCustomPostBPMNParseListeners(listeners);
+        ParseListeners.add(engine, new Attach());
     }
 
     private class Attach extends AbstractBpmnParseListener {

@@ -1,5 +1,6 @@
 package org.hito.workflow.logic;
 
+import org.hito.workflow.engine.ParseListeners;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,8 +51,7 @@ class OwnLogicPlugin extends AbstractCamundaConfiguration {
                 return resolvers;
             }
         });
-        List<BpmnParseListener> listeners = new ArrayList<>(Objects.requireNonNullElse(engine.getCustomPostBPMNParseListeners(), List.of()));
-        listeners.add(new AbstractBpmnParseListener() {
+        ParseListeners.add(engine, new AbstractBpmnParseListener() {
             @Override
             public void parseBusinessRuleTask(Element element, ScopeImpl scope, ActivityImpl activity) {
                 if (activity.getActivityBehavior() instanceof DmnBusinessRuleTaskActivityBehavior) {
@@ -59,7 +59,6 @@ class OwnLogicPlugin extends AbstractCamundaConfiguration {
                 }
             }
         });
-        engine.setCustomPostBPMNParseListeners(listeners);
     }
 
     private OwnLogic logic() {

@@ -132,7 +132,7 @@ class CatchUpTasks {
             throw StateMoved.slip(
                     "problem.migration.catch-up-first",
                     open.stream()
-                            .map(it -> models.label(task.process(), it.definition(), it.element(), LocaleContextHolder.getLocale()))
+                            .map(it -> models.labelIn( it.definition(), it.element(), LocaleContextHolder.getLocale()))
                             .collect(Collectors.joining("; ")));
         }
     }

@@ -1,5 +1,6 @@
 package org.hito.workflow.migration;
 
+import org.hito.workflow.engine.ParseListeners;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,8 +28,7 @@ class MigrationPlugin extends AbstractProcessEnginePlugin {
 
     @Override
     public void preInit(ProcessEngineConfigurationImpl engine) {
-        List<BpmnParseListener> listeners = new ArrayList<>(Objects.requireNonNullElse(engine.getCustomPostBPMNParseListeners(), List.of()));
-        listeners.add(new AbstractBpmnParseListener() {
+        ParseListeners.add(engine, new AbstractBpmnParseListener() {
             @Override
             public void parseUserTask(Element element, ScopeImpl scope, ActivityImpl activity) {
                 if (activity.getActivityBehavior() instanceof UserTaskActivityBehavior standard) {
@@ -36,7 +36,6 @@ class MigrationPlugin extends AbstractProcessEnginePlugin {
                 }
             }
         });
-        engine.setCustomPostBPMNParseListeners(listeners);
     }
 
     @Override

@@ -30,7 +30,7 @@ public final class AssignmentCheck {
     private AssignmentCheck() {}
 
     static void check(String file, BpmnModelInstance model, List<ModelFault> faults) {
-        String process = process(file);
+        String process = ModelFiles.id(file);
         Set<String> forms = new HashSet<>();
         for (UserTask task : model.getModelElementsByType(UserTask.class)) {
             TaskAssignment assignment = TaskAssignment.of(task);
@@ -59,7 +59,7 @@ public final class AssignmentCheck {
 
     /** Compares the user tasks with those of the shipped file, if there is one. The steps of creation can be assigned freely. */
     static void checkFixedSteps(String file, BpmnModelInstance model, byte @Nullable [] shipped, List<ModelFault> faults) {
-        String process = process(file);
+        String process = ModelFiles.id(file);
         boolean free = process.startsWith(MethodCheck.PHASE) || process.equals(MethodCheck.LIFE);
         BpmnModelInstance standard = shipped == null || free ? null : ProcessCheck.read(file, shipped, faults);
         if (standard == null) {
@@ -105,7 +105,7 @@ public final class AssignmentCheck {
     }
 
     static void checkGroups(String file, String element, List<String> groups, List<ModelFault> faults) {
-        String process = process(file);
+        String process = ModelFiles.id(file);
         for (String group : groups) {
             if (!GROUP_KEY.matcher(group).matches()) {
                 faults.add(ModelFault.error(file, element, "group-key", group));
@@ -126,9 +126,7 @@ public final class AssignmentCheck {
         return String.join(", ", TaskAssignment.rolesIn(process));
     }
 
-    static String process(String file) {
-        return file.substring(file.lastIndexOf('/') + 1).replace(".bpmn", "");
-    }
+    
 
     /** Notices about groups and people that are not available. They need the database, so they are not part of the main check. */
     public static List<ModelFault> unavailable(Map<String, byte[]> files, Predicate<String> groupExists, Predicate<String> personExists) {

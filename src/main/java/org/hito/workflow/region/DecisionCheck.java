@@ -43,7 +43,7 @@ final class DecisionCheck {
             faults.add(ModelFault.error(file, "", "dmn-unreadable"));
             return;
         }
-        String id = file.substring(file.lastIndexOf('/') + 1).replace(".dmn", "");
+        String id = ModelFiles.id(file);
         if (!id.equals(table.decision().getId())) {
             faults.add(ModelFault.error(file, "", "dmn-id", id));
         }

@@ -21,7 +21,7 @@ final class FileCheck {
                 continue;
             }
             String name = file.substring(file.lastIndexOf('/') + 1);
-            String reference = "=\"" + StringUtils.stripFilenameExtension(name) + "\"";
+            String reference = "=\"" + ModelFiles.id(file) + "\"";
             List<String> twins = all.keySet().stream().filter(it -> it.endsWith("/" + name) && !it.equals(file)).toList();
             if (!twins.isEmpty()) {
                 faults.add(ModelFault.error(file, "", "name-taken", twins.get(0)));

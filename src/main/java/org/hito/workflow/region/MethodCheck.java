@@ -46,7 +46,7 @@ final class MethodCheck {
     }
 
     static void check(String file, BpmnModelInstance model, List<ModelFault> faults) {
-        String id = file.substring(file.lastIndexOf('/') + 1).replace(".bpmn", "");
+        String id = ModelFiles.id(file);
         MethodCheck check = new MethodCheck(file, model, faults);
         if (id.equals(LIFE)) {
             check.life();

@@ -74,7 +74,7 @@ final class ProcessCheck {
     }
 
     private void process(BpmnModelInstance model) {
-        String id = file.substring(file.lastIndexOf('/') + 1).replace(".bpmn", "");
+        String id = ModelFiles.id(file);
         List<Process> all = List.copyOf(model.getModelElementsByType(Process.class));
         if (all.size() != 1 || !id.equals(all.get(0).getId())) {
             refuse(null, "process-id", id);

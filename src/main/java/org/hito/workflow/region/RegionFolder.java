@@ -31,7 +31,8 @@ public record RegionFolder(SortedMap<String, byte[]> files, List<ModelFault> fau
             for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
                 String name = folder.relativize(file).toString().replace('\\', '/');
                 if (isReadable(name)) {
-                    files.put(name, Files.readAllBytes(file));
+                    byte[] content = Files.readAllBytes(file);
+files.put(ModelFiles.spelledLikeId(name, content), content);
                 } else if (!isIgnored(name)) {
                     faults.add(ModelFault.error(name, "", "file-name", String.join(", ", ENGLISH)));
                 }

@@ -28,7 +28,7 @@ final class SimulationCheck {
 
     private SimulationCheck(String file) {
         this.file = file;
-        this.process = file.substring(file.lastIndexOf('/') + 1).replace(".bpmn", "");
+        this.process = ModelFiles.id(file);
     }
 
     /** The model must have passed the allow-list and the engine's parser. */

@@ -78,7 +78,7 @@ final class TimerCheck {
         if (ReminderTask.borrowsDelegate(task)) {
             faults.add(ModelFault.notice(file, task.getId(), "use-standard-reminder", delegate, Vocabulary.REMINDER));
         } else if (Vocabulary.REMINDER.equals(delegate)) {
-            if (TaskAssignment.isExtensible(AssignmentCheck.process(file))) {
+            if (TaskAssignment.isExtensible(ModelFiles.id(file))) {
                 AssignmentCheck.checkGroups(file, task.getId(), ReminderTask.of(task).recipients(), faults);
             } else {
                 faults.add(ModelFault.error(file, task.getId(), "process-not-extensible"));

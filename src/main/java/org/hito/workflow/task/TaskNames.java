@@ -32,7 +32,7 @@ public class TaskNames {
 
     public String of(TaskRow row) {
         Locale locale = LocaleContextHolder.getLocale();
-        String label = models.label(row.process(), row.processDefinition(), row.element(), locale);
+        String label = models.labelIn( row.processDefinition(), row.element(), locale);
         return step(row).map(it -> label + ": " + it).orElse(label);
     }
 

@@ -1,5 +1,6 @@
 package org.hito.creation.milestone.process;
 
+import org.hito.workflow.engine.ParseListeners;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -47,9 +48,7 @@ class DeferredSubmission extends AbstractProcessEnginePlugin {
 
     @Override
     public void preInit(ProcessEngineConfigurationImpl engine) {
-        List<BpmnParseListener> listeners = new ArrayList<>(Objects.requireNonNullElse(engine.getCustomPostBPMNParseListeners(), List.of()));
-        listeners.add(new Attach());
-        engine.setCustomPostBPMNParseListeners(listeners);
+        ParseListeners.add(engine, new Attach());
     }
 
     private void submitIfDeferred(DelegateExecution execution) {
