@@ -1,5 +1,6 @@
 package org.hito.workflow.region;
 
+import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -90,8 +91,9 @@ final class MethodCheck {
             must(CHECKS.get(id), it -> it.getId().equals(SUBMISSION));
         }
         if (id.equals(FUNDED)) {
-            boolean past =
-                    graph.reached(List.of(graph.start()), it -> it.getId().equals(FUNDING), it -> !isAgain(it)).stream()
+            // Only the simulation can tell whether parallel branches wait for each other.
+boolean past =
+                    graph.reached(List.of(graph.start()), it -> it.getId().equals(FUNDING) || it instanceof ParallelGateway, it -> !isAgain(it)).stream()
                             .anyMatch(it -> it.getId().equals(SUBMISSION));
             if (past) {
                 refuse(null, "funding", FUNDING);

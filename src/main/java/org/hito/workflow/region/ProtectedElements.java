@@ -19,11 +19,6 @@ public final class ProtectedElements {
             return Set.of();
         }
         BpmnModelInstance model = Bpmn.readModelFromStream(new ByteArrayInputStream(content));
-        FlowIndex index = new FlowIndex(model);
-        Set<String> ids = new TreeSet<>(new StandardSteps(file, model, shipped.keySet()).in(index).keySet());
-        if (index.contains(MethodCheck.FUNDING)) {
-            ids.add(MethodCheck.FUNDING);
-        }
-        return ids;
+        return new StandardSteps(file, model, shipped.keySet()).in(new FlowIndex(model)).keySet();
     }
 }

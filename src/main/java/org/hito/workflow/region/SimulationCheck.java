@@ -72,11 +72,16 @@ final class SimulationCheck {
         // The project model decides the order of its stages itself.
         if (!process.equals(ProjectRules.GATING)) {
             changed.report().successions().stream()
-                    .filter(it -> !standard.report().successions().contains(it))
+                    .filter(it -> !standard.report().successions().contains(it) && !repeatsFunding(it))
                     .filter(it -> it.next().isEmpty() || standard.steps().containsKey(it.next()))
                     .findFirst()
                     .ifPresent(it -> wrongOrder(it, standard));
         }
+    }
+
+    /** A review may send the team back to secure the resources again. */
+    private static boolean repeatsFunding(Succession succession) {
+        return succession.next().equals(MethodCheck.FUNDING) && succession.previous().step().equals(MethodCheck.FUNDING);
     }
 
     private void structure(FlowIndex index, Node node) {

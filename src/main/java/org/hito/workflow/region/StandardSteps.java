@@ -24,11 +24,11 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
 /**
  * Finds the standard steps of a model: those that run Hito's own code, forms, messages and dates. The records behind them guard their own
- * transitions, so these steps work only in their standard order. The questionnaires of a phase are not among them.
+ * transitions, so these steps work only in their standard order. Apart from funding, the questionnaires of a phase are not among them.
  */
 final class StandardSteps {
 
-    private static final Set<String> FIXED_IN_PHASES = Set.of("answer-remarks", "justify-gaps", "submit-milestone", "${stepForm}");
+    private static final Set<String> FIXED_IN_PHASES = Set.of("answer-remarks", "justify-gaps", "submit-milestone", "secure-resources", "${stepForm}");
 
     /** {@link YearRules} checks these. */
     private static final Set<String> FREE_IN_YEARS = Set.of("report-quarter", "review-factors", "evaluate-year");

@@ -199,6 +199,27 @@ class SimulationCheckTest {
         assertThat(keys(model)).containsExactly(problem);
     }
 
+    @Test
+    void funding_may_run_beside_another_step_but_cannot_time_out() {
+        Redrawing model = new Redrawing("creation/phase-structuring");
+        UserTask funding = model.node(MethodCheck.FUNDING);
+        ParallelGateway split = model.add(ParallelGateway.class);
+        ParallelGateway join = model.add(ParallelGateway.class);
+        UserTask next = model.step("next");
+        model.insert(funding.getIncoming().iterator().next(), split);
+        model.insert(model.insert(model.after(funding.getId()), next), join);
+        model.insert(model.connect(split, join), model.step("beside"));
+        assertThat(keys(model)).isEmpty();
+
+        model.connect(model.timerOn(funding, true), next);
+        assertThat(keys(model)).containsExactly("order");
+    }
+
+    @Test
+    void a_form_may_have_capitals_in_its_file_name() {
+        assertThat(ModelFiles.spelledLikeId("forms/creation/Check-Plan.form", "{\"id\":\"check-plan\"}".getBytes(UTF_8))).isEqualTo("forms/creation/check-plan.form");
+    }
+
     private SequenceFlow afterQuestion() {
         return phase.insert(phase.after(STEP), phase.step("ask"));
     }
