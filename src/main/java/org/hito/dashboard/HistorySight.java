@@ -46,7 +46,7 @@ class HistorySight {
     static final String WITHHELD = "withheld";
 
     private static final Set<String> DRAFT =
-            Set.of("data", "facts", "before", "after", "findings", "document", "mediaType", "size");
+            Set.of("data", "facts", "before", "after", "findings", "inputs", "document", "mediaType", "size");
     private static final Set<String> FILE = Set.of("name", "document", "mediaType", "size");
     private static final Set<String> PROJECT = Set.of(
             "data",
