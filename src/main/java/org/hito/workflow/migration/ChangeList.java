@@ -20,6 +20,13 @@ final class ChangeList {
         changes.add(new MigrationChange(kind, element, text(key, args)));
     }
 
+    /** For what holds for all instances of a process, such as those of several projects. */
+    void addOnce(MigrationChange.Kind kind, String process, String key, String name) {
+        if (changes.stream().noneMatch(it -> it.kind() == kind && it.element().equals(process))) {
+            add(kind, process, key, name);
+        }
+    }
+
     String text(String key, Object... args) {
         return messages.getMessage("migration.change." + key, args, LocaleContextHolder.getLocale());
     }

@@ -69,12 +69,13 @@ public class InitiativeMigrator {
     private void migrate(RunningInstance instance, InstanceMigrator.Request request) {
         String name = models.name(instance.process(), LocaleContextHolder.getLocale());
         if (instance.isVote()) {
-            request.changes().add(MigrationChange.Kind.VOTE_UNCHANGED, instance.process(), "vote", name);
+            request.changes().addOnce(MigrationChange.Kind.VOTE_UNCHANGED, instance.process(), "vote", name);
             return;
         }
         try {
             migrator.migrate(instance, request);
             tasks.update(instance);
+            request.changes().addOnce(MigrationChange.Kind.PROCESS_MIGRATED, instance.process(), "process", name);
         } catch (OptimisticLockingException | ProcessEnginePersistenceException temporary) {
             throw temporary;
         } catch (ProcessEngineException rejected) {

@@ -110,7 +110,6 @@ class InstanceMigrator {
                 catchUp.open(instance.id(), path);
             }
             start(starts);
-            request.changes().add(Kind.PROCESS_MIGRATED, instance.process(), "process", models.name(instance.process(), LocaleContextHolder.getLocale()));
         }
 
         /** Starts where the instance did, which for an imported initiative is not the start event. */

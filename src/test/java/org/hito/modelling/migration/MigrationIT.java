@@ -75,6 +75,18 @@ class MigrationIT extends MigrationTestBase {
     }
 
     @Test
+    void aCatchUpTaskOfTheLifecycleComesBeforeTheSubmissionOfThePhase() {
+        Stage stage = at("submit-milestone");
+        activateUnchecked(new ChangedProcess("creation/initiative-lifecycle").step("StartEvent_InitiativeRegistered", "review", DIRECTOR).files());
+        assertThat(migrate(stage, "CATCH_UP")).containsExactly(SKIPPED);
+
+        assertThatThrownBy(() -> creation.workOn(stage, "submit-milestone")).hasMessage("problem.migration.catch-up-first");
+        creation.workOn(stage, "review");
+
+        reachesOneVote(stage);
+    }
+
+    @Test
     void theCouncilSeesAWaiverInTheNextDossierOnly() {
         Stage stage = at("identify-actors");
         activate(withReview().files());
@@ -96,6 +108,23 @@ class MigrationIT extends MigrationTestBase {
         jdbc.sql(change).params("Otro", stage.initiative()).update();
         assertThat(differences()).extracting(Difference::field).containsExactly("grounds");
         jdbc.sql(change).params(GROUNDS, stage.initiative()).update();
+    }
+
+    @Test
+    void anOperatingInitiativeReportsAWaiverWithItsNextPlan() {
+        Stage stage = at("formulate-hypothesis");
+        for (int milestone = 0; milestone < Phase.values().length; milestone++) {
+            creation.workUntilNothingWaits(stage);
+            creation.council(stage, Vote.APPROVE);
+        }
+        activate(new ChangedProcess("operation/operating-year").step("StartEvent_YearBegun", "review", DIRECTOR).files());
+        assertThat(migrate(stage, "WAIVE")).containsExactly(SKIPPED);
+
+        creation.workOn(stage, "plan-year");
+        assertThat(creation.openRound(stage).item().text()).contains("Revisión jurídica", GROUNDS);
+        creation.council(stage, Vote.RETURN);
+        creation.workOn(stage, "plan-year");
+        assertThat(creation.openRound(stage).item().text()).doesNotContain(GROUNDS);
     }
 
     @Test

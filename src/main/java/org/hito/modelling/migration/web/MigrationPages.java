@@ -42,8 +42,9 @@ class MigrationPages {
         this.commands = commands;
     }
 
+    /** The second path is requested when somebody changes the language while reading a rehearsal. */
     @TodayOnly
-    @GetMapping("/initiatives/{id}/migration")
+    @GetMapping({"/initiatives/{id}/migration", "/initiatives/{id}/migration/rehearsal"})
     String show(@PathVariable String id, Model model) {
         MigrationSubject subject = subjects.find(Target.of(Ids.ofInitiative(id)));
         if (subject.sight().submittedOnly()) {

@@ -1,0 +1,16 @@
+package org.hito.modelling.migration.web;
+
+import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.SectionPage;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Lists the migration beside the process diagram of an initiative. */
+@Configuration(proxyBeanMethods = false)
+class MigrationMenu {
+
+    @Bean
+    SectionPage migrationSectionPage() {
+        return SectionPage.of(InitiativeSection.HISTORY, 25, "migration.title", "/migration").when(SectionPage.Reader::seesWork);
+    }
+}
