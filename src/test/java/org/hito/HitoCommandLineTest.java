@@ -100,7 +100,7 @@ class HitoCommandLineTest {
     @Test
     void checkModelsReportsAFaultWithExitCodeOne() {
         assertThat(run("check-models", folder.resolve("nowhere").toString())).hasValue(1);
-        assertThat(out.toString()).contains("is no folder");
+        assertThat(out.toString()).contains("is not a folder");
     }
 
     private OptionalInt run(String... arguments) {

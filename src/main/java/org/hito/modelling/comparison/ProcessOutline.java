@@ -53,10 +53,11 @@ final class ProcessOutline {
                 }));
     }
 
+    /** Gateways come last, because a reader looks for the steps first. */
     Outline outline() {
         return new Outline(
                 wording.text("kind.process") + " " + name(process),
-                nodes.values().stream().map(this::part).toList(),
+                nodes.values().stream().sorted(Comparator.comparing(it -> ModelXml.name(it).endsWith("Gateway"))).map(this::part).toList(),
                 List.of());
     }
 
