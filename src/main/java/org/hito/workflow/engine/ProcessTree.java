@@ -52,6 +52,14 @@ public class ProcessTree {
         return roots(rows(PROCESSES + "WHERE p.id = ?", id), false).get(0);
     }
 
+    /** The instance and, if it runs a phase, the instances of that phase's earlier rounds. */
+    public List<ProcessNode> withEarlierRounds(String id) {
+        return roots(rows(PROCESSES + """
+                JOIN engine_process own ON own.about = p.about AND own.key = p.key
+                WHERE own.id = ? AND (p.id = own.id OR p.key LIKE 'phase-%') ORDER BY p.begun, p.id
+                """, id), false);
+    }
+
     private List<ProcessNode> roots(List<Row> rows, boolean children) {
         Map<String, Tokens> tokens = tokens(rows.stream().map(Row::id).toArray(String[]::new));
         Map<String, List<Row>> byParent = new HashMap<>();

@@ -160,7 +160,7 @@ class CatchUpTasks {
         }
         runtime.removeVariable(instance, UNDECIDED);
         FlowGraph graph = state.graph(definition);
-        Set<String> visited = Set.copyOf(tree.instance(instance).order());
+        Set<String> visited = tree.withEarlierRounds(instance).stream().flatMap(it -> it.order().stream()).collect(Collectors.toSet());
         Set<FlowNode> ahead = graph.from(graph.nodes(otherTokens(instance).stream().map(InstanceState.Token::element).toList()));
         actor.asProcess(() -> {
             Predicate<FlowNode> stop = it -> visited.contains(it.getId()) || ahead.contains(it);

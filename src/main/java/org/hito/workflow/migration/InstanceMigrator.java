@@ -76,19 +76,21 @@ class InstanceMigrator {
         private final FlowGraph source;
         private final FlowGraph target;
         private final List<String> visited;
-        private final List<SequenceFlow> taken;
-        private final Set<String> passed;
+        private final List<SequenceFlow> taken = new ArrayList<>();
+        private final Set<String> passed = new HashSet<>();
 
         Move(RunningInstance instance, Request request) {
             this.instance = instance;
             this.request = request;
             this.source = state.graph(instance.definition());
             this.target = state.graph(instance.latest());
-            Processes.ProcessNode history = tree.instance(instance.id());
-            this.visited = history.order();
-            this.taken = source.flows(models.flowsWalked(history));
-            this.passed = new HashSet<>(history.finishedElements());
-            passed.addAll(history.activeElements());
+            this.visited = tree.instance(instance.id()).order();
+            // A returned milestone still rests on the path of its first round.
+            for (Processes.ProcessNode round : tree.withEarlierRounds(instance.id())) {
+                taken.addAll(state.graph(round.definitionId()).flows(models.flowsWalked(round)));
+                passed.addAll(round.finishedElements());
+                passed.addAll(round.activeElements());
+            }
         }
 
         void execute() {

@@ -87,6 +87,22 @@ class MigrationIT extends MigrationTestBase {
     }
 
     @Test
+    void aReturnedMilestoneCatchesUpOnTheStepsOfItsFirstRound() {
+        Stage stage = at("submit-milestone");
+        creation.work(stage);
+        creation.council(stage, Vote.RETURN);
+        activateUnchecked(withCheckbox(new Rewiring(withReview().step(SECOND, "permit", DIRECTOR)).onlyIf("Task_permit", "${needsPermit}").files()));
+
+        assertThat(migrate(stage, "CATCH_UP")).containsExactly("STEP_SKIPPED Task_permit", SKIPPED);
+
+        creation.workOn(stage, "review", data -> data.put("needsPermit", true));
+        assertThat(creation.waiting(stage)).containsExactlyInAnyOrder("answer-remarks", "permit");
+        creation.workOn(stage, "permit", data -> data.put("opinion", "Permiso concedido"));
+        creation.workUntilNothingWaits(stage);
+        assertThat(dossier(stage, 2)).contains("Permiso concedido");
+    }
+
+    @Test
     void theCouncilSeesAWaiverInTheNextDossierOnly() {
         Stage stage = at("identify-actors");
         activate(withReview().files());
