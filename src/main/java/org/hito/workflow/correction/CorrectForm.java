@@ -1,5 +1,6 @@
 package org.hito.workflow.correction;
 
+import org.hito.workflow.engine.Processes;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,6 +49,7 @@ public class CorrectForm {
     private final CurrentActor currentActor;
     private final JsonMapper json;
     private final Clock clock;
+    private final Processes processes;
 
     CorrectForm(
             MyTasks myTasks,
@@ -60,7 +62,7 @@ public class CorrectForm {
             Trail trail,
             CurrentActor currentActor,
             JsonMapper json,
-            Clock clock) {
+            Clock clock, Processes processes) {
         this.myTasks = myTasks;
         this.handle = handle;
         this.entries = entries;
@@ -72,6 +74,7 @@ public class CorrectForm {
         this.currentActor = currentActor;
         this.json = json;
         this.clock = clock;
+        this.processes = processes;
     }
 
     /** Of these tasks those that the acting person could do today, were they still open. */
@@ -109,7 +112,10 @@ public class CorrectForm {
         if (changes.isEmpty()) {
             throw new BadInput("problem.nothing-corrected");
         }
-        List<String> deciding = answers.changed(task.row().processDefinition(), before.form(), before.data(), after);
+        // After a migration, the process follows another model than the finished task did.
+        String followed = processes.node(task.row().process(), task.row().businessKey())
+                .map(Processes.ProcessNode::definitionId).orElse(task.row().processDefinition());
+        List<String> deciding = answers.changed(followed, before.form(), before.data(), after);
         if (!deciding.isEmpty()) {
             throw new StateMoved(
                     "problem.correction-decides-path",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
 
+import tools.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -100,6 +101,21 @@ class MigrationIT extends MigrationTestBase {
         creation.workOn(stage, "permit", data -> data.put("opinion", "Permiso concedido"));
         creation.workUntilNothingWaits(stage);
         assertThat(dossier(stage, 2)).contains("Permiso concedido");
+    }
+
+    @Test
+    void aCorrectionCannotBypassAConditionOfTheNewModel() {
+        activate(withCheckbox(withReview().files()));
+        Stage stage = at("review");
+        creation.work(stage, data -> data.put("needsPermit", false));
+        creation.work(stage);
+        activateUnchecked(withCheckbox(new Rewiring(withReview().step(SECOND, "permit", DIRECTOR)).onlyIf("Task_permit", "${needsPermit}").files()));
+        assertThat(migrate(stage, "CATCH_UP")).isEmpty();
+
+        Map<String, Object> data = Map.of("opinion", "Otra", "needsPermit", true, "correctionGrounds", GROUNDS);
+        JsonNode problem = call(stage.director(), 409, path(stage) + "/dossier/review/correction", Map.of("data", data));
+
+        assertThat(problem.path("detail").asString()).contains("camino");
     }
 
     @Test
