@@ -1,5 +1,7 @@
 package org.hito.workflow.assignment;
 
+import org.hito.identity.Role;
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,22 +47,27 @@ public class Assignees {
 
     /** Usernames and display names. */
     public List<FormOption> people() {
-        return people.enabled().stream().map(it -> new FormOption(it.username(), it.displayName())).toList();
+        return eligible().map(it -> new FormOption(it.username(), it.displayName())).toList();
     }
 
-    /** Empty if the account is unknown, closed, or belongs to a firm. */
+    /** Empty if the account is unknown, closed, or belongs to a firm, an administrator or an auditor. */
     public Optional<UUID> person(String username) {
-        return people.enabled().stream().filter(it -> it.username().equalsIgnoreCase(username)).map(PersonView::id).findFirst();
+        return eligible().filter(it -> it.username().equalsIgnoreCase(username)).map(PersonView::id).findFirst();
     }
 
     /** The members who can do tasks. Empty for an unknown group. */
     public List<UUID> members(String key) {
         List<UUID> members = groups.find(key).map(TaskGroup::members).orElse(List.of());
-        return people.enabled().stream().map(PersonView::id).filter(members::contains).toList();
+        return eligible().map(PersonView::id).filter(members::contains).toList();
     }
 
     /** A notice for each unknown or empty group and each unknown person in these files. Unreadable files are skipped. */
     public List<ModelFault> notices(Map<String, byte[]> files) {
         return AssignmentCheck.unavailable(files, key -> !members(key).isEmpty(), name -> person(name).isPresent());
+    }
+
+    /** Administrators see no content, and auditors do not work on what they audit. */
+    private Stream<PersonView> eligible() {
+        return people.enabled().stream().filter(it -> !it.has(Role.ADMINISTRATOR) && !it.has(Role.AUDITOR));
     }
 }
