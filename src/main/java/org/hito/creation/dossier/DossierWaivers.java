@@ -1,5 +1,6 @@
 package org.hito.creation.dossier;
 
+import org.hito.initiative.Initiatives;
 import org.hito.workflow.migration.StepWaiver;
 import java.util.function.Predicate;
 import java.util.List;
@@ -14,10 +15,12 @@ class DossierWaivers {
 
     private final StepWaivers waivers;
     private final FrozenDossiers frozen;
+    private final Initiatives initiatives;
 
-    DossierWaivers(StepWaivers waivers, FrozenDossiers frozen) {
+    DossierWaivers(StepWaivers waivers, FrozenDossiers frozen, Initiatives initiatives) {
         this.waivers = waivers;
         this.frozen = frozen;
+        this.initiatives = initiatives;
     }
 
     List<DossierView.WaivedStep> of(UUID initiative, Phase phase, int round) {
@@ -34,6 +37,6 @@ class DossierWaivers {
                 .filter(it -> it.phase() == phase && it.round() == round)
                 .findFirst()
                 .map(reportsIt::test)
-                .orElseGet(() -> submitted.stream().noneMatch(reportsIt));
+                .orElseGet(() -> submitted.stream().noneMatch(reportsIt) && initiatives.get(waiver.initiative()).phase() == phase);
     }
 }
