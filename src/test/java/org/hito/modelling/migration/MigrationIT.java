@@ -115,7 +115,7 @@ class MigrationIT extends MigrationTestBase {
         Map<String, Object> data = Map.of("opinion", "Otra", "needsPermit", true, "correctionGrounds", GROUNDS);
         JsonNode problem = call(stage.director(), 409, path(stage) + "/dossier/review/correction", Map.of("data", data));
 
-        assertThat(problem.path("detail").asString()).contains("camino");
+        assertThat(problem.path("detail").asString()).contains("determina los pasos");
     }
 
     @Test

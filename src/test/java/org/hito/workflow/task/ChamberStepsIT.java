@@ -102,6 +102,13 @@ class ChamberStepsIT extends ReleaseTestBase {
     }
 
     @Test
+    void administratorsAndAuditorsCannotHoldSteps() {
+        UUID auditor = creation.person("auditor", "AUDITOR");
+
+        assertThat(assignees.people().stream().flatMap(it -> assignees.person(it.value()).stream())).contains(lawyer).doesNotContain(admin, auditor);
+    }
+
+    @Test
     void aTaskFollowsItsGroupAndOtherwiseGoesToTheDirector() {
         ChangedProcess process = new ChangedProcess(PHASE).step(FIRST, REVIEW, groups(key));
         assertThat(assignees.notices(process.bytes())).extracting(ModelFault::key).containsExactly("group-unknown");
