@@ -41,7 +41,15 @@ public class Incidents {
      * @param retryable false if the model must be fixed, after which the user repeats the step
      * @param initiative the initiative that a faulty model blocks
      */
-    public record Incident(String id, String process, String step, @Nullable Instant since, String reason, boolean retryable, @Nullable UUID initiative, @Nullable String initiativeName) {}
+    public record Incident(
+            String id,
+            String process,
+            String step,
+            @Nullable Instant since,
+            String reason,
+            boolean retryable,
+            @Nullable UUID initiative,
+            @Nullable String initiativeName) {}
 
     public List<Incident> all(Locale language) {
         PersonView reader = people.current();
@@ -54,8 +62,12 @@ public class Incidents {
                         models.name(it.process(), language),
                         models.label(it.process(), it.element(), language),
                         it.since(),
-                        words(it.reason(), language), true, null, null));
-        return Stream.concat(stuck, modelIncidents.open().stream().map(it -> describe(it, language))).toList();
+                        words(it.reason(), language),
+                        true,
+                        null,
+                        null));
+        return Stream.concat(stuck, modelIncidents.open().stream().map(it -> describe(it, language)))
+                .toList();
     }
 
     private Incident describe(ModelIncidents.ModelIncident incident, Locale language) {
@@ -64,9 +76,10 @@ public class Incidents {
                 models.name(incident.process(), language),
                 incident.element().equals(incident.process())
                         ? texts.getMessage("model-incident.start", null, language)
-                        : models.labelIn( incident.definition(), incident.element(), language),
+                        : models.labelIn(incident.definition(), incident.element(), language),
                 incident.since(),
-                texts.getMessage("model-incident.cause." + incident.cause(), new Object[] {incident.detail()}, language),
+                texts.getMessage(
+                        "model-incident.cause." + incident.cause(), new Object[] {incident.detail()}, language),
                 false,
                 incident.initiative(),
                 incident.initiativeName());

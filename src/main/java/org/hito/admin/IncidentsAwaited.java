@@ -26,7 +26,9 @@ class IncidentsAwaited implements AwaitedActs {
 
     @Override
     public List<AwaitedAct> mine() {
-        int stuck = people.current().has(Role.ADMINISTRATOR) ? jobs.all().size() + modelIncidents.open().size() : 0;
+        int stuck = people.current().has(Role.ADMINISTRATOR)
+                ? jobs.all().size() + modelIncidents.open().size()
+                : 0;
         return stuck == 0
                 ? List.of()
                 : List.of(new AwaitedAct(

@@ -217,7 +217,7 @@ public class LiveDiagram {
             throw new NotFound("problem.diagram-not-found");
         }
         return new Step(
-                models.labelIn( node.definitionId(), element, locale),
+                models.labelIn(node.definitionId(), element, locale),
                 state(life, node, element),
                 models.documentation(node.definitionId(), element, locale),
                 acts(life, tasks.at(node.id(), element)),
@@ -253,7 +253,7 @@ public class LiveDiagram {
     }
 
     private String name(ProcessNode node) {
-        return models.labelIn( node.definitionId(), node.definition(), LocaleContextHolder.getLocale());
+        return models.labelIn(node.definitionId(), node.definition(), LocaleContextHolder.getLocale());
     }
 
     private static String state(Life life, ProcessNode node, String element) {

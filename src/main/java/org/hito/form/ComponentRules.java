@@ -39,7 +39,7 @@ final class ComponentRules {
 
     private void attributes() {
         for (String attribute : component.propertyNames()) {
-             if (!ComponentAttributes.allows(type, attribute)) {
+            if (!ComponentAttributes.allows(type, attribute)) {
                 refuse(SchemaReason.of("type-attribute", attribute, type.camundaName()));
             }
         }
@@ -81,7 +81,7 @@ final class ComponentRules {
                 refuse(SchemaReason.of("plain", attribute));
             }
         }
-        
+
         if (type == FieldType.TEXT) {
             Markdown.problem(component.path("text").asString("")).ifPresent(this::refuse);
         }
@@ -105,7 +105,8 @@ final class ComponentRules {
                     refuse(SchemaReason.of("condition-field", read));
                 }
             }
-        } catch (InvalidCondition e) { refuse(e.reason());
+        } catch (InvalidCondition e) {
+            refuse(e.reason());
         }
     }
 

@@ -23,7 +23,6 @@ final class ExampleRules {
         } catch (PatternSyntaxException e) {
             refuse.accept(SchemaReason.of("pattern", String.valueOf(e.getMessage())));
         }
-        
     }
 
     /** For components without other problems; what lies inside one is read when its own turn comes. */

@@ -91,7 +91,8 @@ public final class HideCondition {
         }
         var parsed = FEEL.parseExpression(text.substring(1).strip());
         if (parsed.isFailure()) {
-            throw new InvalidCondition(SchemaReason.of("condition-syntax", parsed.failure().message()));
+            throw new InvalidCondition(
+                    SchemaReason.of("condition-syntax", parsed.failure().message()));
         }
         Set<String> reads = new LinkedHashSet<>();
         collect(parsed.parsedExpression().expression(), reads);
@@ -113,7 +114,10 @@ public final class HideCondition {
             return;
         }
         if (node instanceof FunctionInvocation call && !FUNCTIONS.contains(call.function())) {
-            throw new InvalidCondition(SchemaReason.of("condition-function", call.function(), String.join(", ", FUNCTIONS.stream().sorted().toList())));
+            throw new InvalidCondition(SchemaReason.of(
+                    "condition-function",
+                    call.function(),
+                    String.join(", ", FUNCTIONS.stream().sorted().toList())));
         }
         for (int i = 0; i < part.productArity(); i++) {
             collect(part.productElement(i), reads);

@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 
 /** The small Markdown of text blocks: paragraphs, {@code **bold**}, italics, code, links, headings, which are bold paragraphs, and lists; parsed to parts that a template escapes. */
 public final class Markdown {
-    private static final Pattern OUTSIDE = Pattern.compile("(?m)]\\((?!https?://|mailto:)|!\\[[^\\]]*]\\(|<[A-Za-z/!]|^```|^> |^\\|");
+    private static final Pattern OUTSIDE =
+            Pattern.compile("(?m)]\\((?!https?://|mailto:)|!\\[[^\\]]*]\\(|<[A-Za-z/!]|^```|^> |^\\|");
     private static final Pattern INLINE = Pattern.compile("`(?<code>[^`]+)`"
             + "|\\[(?<label>[^\\[\\]]+)]\\((?<url>(?:https?://|mailto:)[^\\s)]+)\\)"
             + "|(?<![\\p{L}\\d*_])(?<mark>[*_])(?<italic>[^*_\\s][^*_]*)(?<!\\s)\\k<mark>(?![\\p{L}\\d*_])");
@@ -21,7 +22,12 @@ public final class Markdown {
     /** Text of one look. */
     public record Span(String text, boolean bold, Style style, String url) {
 
-        public enum Style { PLAIN, ITALIC, CODE, LINK }
+        public enum Style {
+            PLAIN,
+            ITALIC,
+            CODE,
+            LINK
+        }
 
         Span(String text, boolean bold) {
             this(text, bold, Style.PLAIN, "");
@@ -42,9 +48,7 @@ public final class Markdown {
         if (text.isBlank()) {
             return Optional.of(SchemaReason.of("text-empty"));
         }
-        return OUTSIDE.matcher(text).find()
-                ? Optional.of(SchemaReason.of("markdown"))
-                : Optional.empty();
+        return OUTSIDE.matcher(text).find() ? Optional.of(SchemaReason.of("markdown")) : Optional.empty();
     }
 
     public static List<Block> blocks(String text) {

@@ -38,7 +38,8 @@ final class ModelerExtras {
 
     private static boolean showsNothing(JsonNode component) {
         String type = component.path("type").asString("");
-        return LAYOUT_ONLY.contains(type) || type.equals("group") && component.path("components").isEmpty();
+        return LAYOUT_ONLY.contains(type)
+                || type.equals("group") && component.path("components").isEmpty();
     }
 
     private static void component(FieldType type, ObjectNode component, String position) {
@@ -46,7 +47,8 @@ final class ModelerExtras {
             component.put("readonly", true).remove("disabled");
         }
         removeUnused(component, it -> ComponentAttributes.allows(type, it));
-        if (component.path("conditional") instanceof ObjectNode conditional && conditional.valueStream().allMatch(ModelerExtras::isOff)) {
+        if (component.path("conditional") instanceof ObjectNode conditional
+                && conditional.valueStream().allMatch(ModelerExtras::isOff)) {
             component.remove("conditional");
         }
         if (component.path("validate") instanceof ObjectNode validate) {
@@ -64,15 +66,21 @@ final class ModelerExtras {
     }
 
     private static void removeUnused(ObjectNode settings, Predicate<String> meaningful) {
-        settings.remove(settings.propertyNames().stream().filter(it -> !meaningful.test(it) && isOff(settings.path(it))).toList());
+        settings.remove(settings.propertyNames().stream()
+                .filter(it -> !meaningful.test(it) && isOff(settings.path(it)))
+                .toList());
     }
 
     private static boolean isOff(JsonNode setting) {
-        return setting.isMissingNode() || !setting.booleanValue(true) || setting.isString() && setting.stringValue().isBlank();
+        return setting.isMissingNode()
+                || !setting.booleanValue(true)
+                || setting.isString() && setting.stringValue().isBlank();
     }
 
     private static void parseLimit(ObjectNode validate, String limit) {
-        String text = validate.path(limit).isString() ? validate.path(limit).stringValue().strip() : "";
+        String text = validate.path(limit).isString()
+                ? validate.path(limit).stringValue().strip()
+                : "";
         if (text.matches("-?\\d{1,9}")) {
             validate.put(limit, Integer.parseInt(text));
         } else if (text.matches("-?\\d{1,18}(\\.\\d{1,6})?")) {

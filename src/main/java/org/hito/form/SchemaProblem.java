@@ -6,6 +6,7 @@ public record SchemaProblem(String file, String field, SchemaReason cause) {
     public String reason() {
         return cause.english();
     }
+
     @Override
     public String toString() {
         return field.isEmpty() ? file + ": " + reason() : file + ": " + field + ": " + reason();

@@ -39,15 +39,15 @@ final class SchemaRules {
         try {
             if (JSON.readTree(json) instanceof ObjectNode form) {
                 ModelerExtras.normalise(form);
-rules.form(form);
+                rules.form(form);
                 if (rules.problems.isEmpty()) {
                     return form;
                 }
             } else {
-                rules.refuse("",SchemaReason.of("not-object"));
+                rules.refuse("", SchemaReason.of("not-object"));
             }
         } catch (JacksonException e) {
-            rules.refuse("",SchemaReason.of("not-json", e.getOriginalMessage()));
+            rules.refuse("", SchemaReason.of("not-json", e.getOriginalMessage()));
         }
         throw new FormSchemaRefused(rules.problems);
     }
@@ -55,19 +55,19 @@ rules.form(form);
     private void form(ObjectNode form) {
         for (String attribute : form.propertyNames()) {
             if (!ComponentAttributes.formAllows(attribute)) {
-                refuse("",SchemaReason.of("attribute", attribute));
+                refuse("", SchemaReason.of("attribute", attribute));
             }
         }
         if (!form.path("id").asString("").matches("[A-Za-z][A-Za-z0-9_-]{0,60}")) {
-            refuse("",SchemaReason.of("id"));
+            refuse("", SchemaReason.of("id"));
         }
-        
+
         if (!form.path("executionPlatform").asString("Camunda Platform").equals("Camunda Platform")
                 || !form.path("executionPlatformVersion").asString("7.24").startsWith("7.")) {
-            refuse("",SchemaReason.of("platform"));
+            refuse("", SchemaReason.of("platform"));
         }
         if (!form.path("components").isArray() || form.path("components").isEmpty()) {
-            refuse("",SchemaReason.of("empty"));
+            refuse("", SchemaReason.of("empty"));
             return;
         }
         components(form.path("components"), new Level("", new HashSet<>(), false, false, "", ""), 1);
@@ -82,10 +82,10 @@ rules.form(form);
         components.forEach(component -> {
             String name = SchemaEdits.name(component);
             if (!isStep(component)) {
-                refuse(name,SchemaReason.of("outside-step"));
+                refuse(name, SchemaReason.of("outside-step"));
             } else if (component.has("conditional")
                     || component.path("label").asString("").isBlank()) {
-                refuse(name,SchemaReason.of("step"));
+                refuse(name, SchemaReason.of("step"));
             }
         });
     }
@@ -109,7 +109,7 @@ rules.form(form);
             String place = level.place() + "components[" + index++ + "]";
             around = level.around();
             if (!(node instanceof ObjectNode component)) {
-                refuse(place,SchemaReason.of("not-object"));
+                refuse(place, SchemaReason.of("not-object"));
                 continue;
             }
             String typeName = component.path("type").asString("");
@@ -117,7 +117,8 @@ rules.form(form);
                     .ifPresentOrElse(
                             type -> component(type, component, place, level, depth),
                             () -> refuse(
-                                    called(component, place, level),SchemaReason.of("type", typeName, FieldType.answered())));
+                                    called(component, place, level),
+                                    SchemaReason.of("type", typeName, FieldType.answered())));
         }
     }
 
@@ -139,43 +140,43 @@ rules.form(form);
         String path = name.isEmpty() ? called(component, place, level) : level.prefix() + name;
         boolean keyless = SchemaEdits.key(component).isEmpty();
         if (keyless && type != FieldType.GROUP && type != FieldType.TEXT && type != FieldType.SEPARATOR) {
-            refuse(path,SchemaReason.of("key", type == FieldType.LIST ? "path" : "key"));
+            refuse(path, SchemaReason.of("key", type == FieldType.LIST ? "path" : "key"));
         } else if (!name.matches(NAME)) {
-            refuse(path,SchemaReason.of("name"));
+            refuse(path, SchemaReason.of("name"));
         }
         ComponentRules rules = new ComponentRules(type, component, reason -> refuse(path, reason));
         rules.check(level.names());
         if (!level.names().add(name)) {
-            refuse(path,SchemaReason.of("duplicate", name));
+            refuse(path, SchemaReason.of("duplicate", name));
         }
         if (isStep(component)
                 && (depth > 1
                         || type != FieldType.GROUP
                         || !"true"
                                 .equals(component.path("properties").path(STEP).asString("")))) {
-            refuse(path,SchemaReason.of("step-property"));
+            refuse(path, SchemaReason.of("step-property"));
         }
         String from = component.path("properties").path(FormField.FROM).asString("");
         if (!from.isEmpty() && !from.matches(level.inList() ? NAME + "|" + ELSEWHERE : ELSEWHERE)) {
-            refuse(path,SchemaReason.of("from"));
+            refuse(path, SchemaReason.of("from"));
         }
         if (component.path("properties").has(FormField.FOLDED)) {
             folded(type, component, path);
         }
         if (type == FieldType.LIST && level.inList()) {
-            refuse(path,SchemaReason.of("nested-list"));
+            refuse(path, SchemaReason.of("nested-list"));
         }
         if (level.inList() && !level.fixedRows() && component.path("readonly").asBoolean(false)) {
-            refuse(path,SchemaReason.of("readonly-row"));
+            refuse(path, SchemaReason.of("readonly-row"));
         }
         if (!type.isContainer()) {
             return;
         }
         if (!component.path("components").isArray()
                 || component.path("components").isEmpty()) {
-            refuse(path,SchemaReason.of("empty"));
+            refuse(path, SchemaReason.of("empty"));
         } else if (depth == DEEPEST) {
-            refuse(path,SchemaReason.of("depth", DEEPEST));
+            refuse(path, SchemaReason.of("depth", DEEPEST));
         } else {
             components(component.path("components"), inside(type, component, path, place, level), depth + 1);
         }
@@ -190,9 +191,9 @@ rules.form(form);
                                 .path(FormField.FOLDED)
                                 .asString(""))
                 || component.path("label").asString("").isBlank()) {
-            refuse(path,SchemaReason.of("folded"));
+            refuse(path, SchemaReason.of("folded"));
         } else if (type == FieldType.LIST ? isRequired(component) : asks(component)) {
-            refuse(path,SchemaReason.of("folded-required"));
+            refuse(path, SchemaReason.of("folded-required"));
         }
     }
 
@@ -223,6 +224,7 @@ rules.form(form);
     }
 
     private void refuse(String field, SchemaReason reason) {
-        problems.add(new SchemaProblem(file, field, around.isEmpty() ? reason : SchemaReason.of("inside", reason, around)));
+        problems.add(
+                new SchemaProblem(file, field, around.isEmpty() ? reason : SchemaReason.of("inside", reason, around)));
     }
 }

@@ -54,7 +54,12 @@ final class TextCheck {
             return asked.refused("minLength", shortest, length, value);
         }
         if (asked.complete() && pattern != null && !pattern.accepts(text)) {
-            return asked.refused("pattern", null, null, value, pattern.example().isEmpty() ? Map.of("kind", "noExample") : Map.of("example", pattern.example()));
+            return asked.refused(
+                    "pattern",
+                    null,
+                    null,
+                    value,
+                    pattern.example().isEmpty() ? Map.of("kind", "noExample") : Map.of("example", pattern.example()));
         }
         TaxId mistyped = asked.complete() ? mistyped(asked.field(), text) : null;
         return mistyped == null

@@ -18,7 +18,9 @@
             "workflow",
             "workflow :: *"
         })
-@Tables(owned = {"modelling_*"}, published = "modelling_file")
+@Tables(
+        owned = {"modelling_*"},
+        published = "modelling_file")
 @NullMarked
 package org.hito.modelling;
 

@@ -54,7 +54,8 @@ class ReminderKind implements NoticeKind {
         if (occasion.fact("to").isEmpty() || (task != null && !reminders.isOpen(task))) {
             return Optional.empty();
         }
-        Set<UUID> readers = Stream.of(occasion.fact("to").split(",")).map(UUID::fromString).collect(Collectors.toSet());
+        Set<UUID> readers =
+                Stream.of(occasion.fact("to").split(",")).map(UUID::fromString).collect(Collectors.toSet());
         return Optional.of(News.of(readers, "notification.reminder", occasion.fact("path"))
                 .with("about", reminders.subject(UUID.fromString(occasion.fact("initiative")), task))
                 .with("reminder", reminders.text(occasion.fact("definition"), occasion.fact("element"))));

@@ -37,7 +37,8 @@ class RoundClosedKind implements NoticeKind {
             Readers readers,
             Moments moments,
             MessageSource texts,
-            AtSession atSession, RoundAccess access) {
+            AtSession atSession,
+            RoundAccess access) {
         this.outbox = outbox;
         this.rounds = rounds;
         this.readers = readers;

@@ -51,22 +51,38 @@ class ModelEditorsIT extends ReleaseTestBase {
         page.fill("#property-dueDays", "5");
         save();
 
-        assertThat(saved(PROCESS)).contains("Dibujar el mapa", "candidateGroups=\"secretary\"", "dueDate=\"P5D\"", "id=\"UserTask_SubmitMilestone\"");
+        assertThat(saved(PROCESS))
+                .contains(
+                        "Dibujar el mapa",
+                        "candidateGroups=\"secretary\"",
+                        "dueDate=\"P5D\"",
+                        "id=\"UserTask_SubmitMilestone\"");
         assertThat(saved("i18n/models_en.properties")).isEqualTo("phase-strategy.UserTask_MapCluster=Draw the map\n");
         assertThat(releases.problems(draft)).isEmpty();
-        assertThat(page.locator(".djs-palette [data-action^='create.']").count()).isZero();
+        assertThat(page.locator(".djs-palette [data-action^='create.']").count())
+                .isZero();
         assertThat(page.isVisible(".bjs-powered-by")).isTrue();
 
         page.click(".djs-context-pad [data-action=user-task]");
         save();
-        assertThat(page.locator(".djs-shape.is-problem").count()).as("a task without a form").isPositive();
+        assertThat(page.locator(".djs-shape.is-problem").count())
+                .as("a task without a form")
+                .isPositive();
         admin.mustBeSound();
     }
 
     @Test
     void aStaleSaveKeepsTheWorkOfBoth() throws IOException {
         open(PROCESS);
-        releases.save(draft.id(), draft.revision(), Map.of(PROCESS, shipped(PROCESS).replace("Definir la visión", "Acordar la visión").getBytes(UTF_8)), Set.of());
+        releases.save(
+                draft.id(),
+                draft.revision(),
+                Map.of(
+                        PROCESS,
+                        shipped(PROCESS)
+                                .replace("Definir la visión", "Acordar la visión")
+                                .getBytes(UTF_8)),
+                Set.of());
         page.selectOption("#editor-element", "UserTask_MapCluster");
         page.fill("#property-name", "Dibujar el mapa");
 
@@ -74,7 +90,9 @@ class ModelEditorsIT extends ReleaseTestBase {
         page.waitForSelector("[data-failure=stale]");
 
         assertThat(saved(PROCESS)).contains("Acordar la visión").doesNotContain("Dibujar el mapa");
-        assertThat(Files.readString(page.waitForDownload(() -> page.click("[data-action=download]")).path())).contains("Dibujar el mapa");
+        assertThat(Files.readString(page.waitForDownload(() -> page.click("[data-action=download]"))
+                        .path()))
+                .contains("Dibujar el mapa");
     }
 
     @Test

@@ -35,7 +35,9 @@ class OwnProcessIT extends ReleaseTestBase {
         try (Visitor admin = Visitor.withSession(port, Visitor.Screen.PHONE, as.session("admin"));
                 Visitor lawyer = Visitor.withSession(port, Visitor.Screen.DESK, as.session("counsel"))) {
             createGroup(admin);
-            String release = admin.open("/model-releases").press("form[action$='/drafts'] button").path();
+            String release = admin.open("/model-releases")
+                    .press("form[action$='/drafts'] button")
+                    .path();
             addReview(admin);
             admin.open(release).press("form[action$='/submit'] button").press(CONFIRM);
             approve(releases.get(UUID.fromString(release.substring(release.lastIndexOf('/') + 1))));
@@ -85,7 +87,8 @@ class OwnProcessIT extends ReleaseTestBase {
         UUID round = rounds.last(release.item()).orElseThrow().id();
         for (Seat seat : bodies.seats(bodies.communityCouncil().orElseThrow())) {
             if (seat.holder() != null && releases.get(release.id()).status() == ReleaseStatus.SUBMITTED) {
-                try (Visitor member = Visitor.withSession(port, Visitor.Screen.DESK, as.cookie(seat.holder()).getValue())) {
+                try (Visitor member = Visitor.withSession(
+                        port, Visitor.Screen.DESK, as.cookie(seat.holder()).getValue())) {
                     assertThat(member.open(release.path() + "/changes").text()).contains(REVIEW);
                     member.open("/rounds/" + round).page.check("input[name=vote][value=APPROVE]");
                     member.press("form:has(input[name=vote]) button.btn-primary");

@@ -21,7 +21,8 @@ class ReleaseChangesIT extends ReleaseTestBase {
             admin.open(draft.path() + "/changes");
             admin.page.locator("[data-diagram]").scrollIntoViewIfNeeded();
 
-            assertThat(admin.page.locator(".djs-shape.is-changed").getAttribute("data-element-id")).isEqualTo("UserTask_DefineVision");
+            assertThat(admin.page.locator(".djs-shape.is-changed").getAttribute("data-element-id"))
+                    .isEqualTo("UserTask_DefineVision");
             assertThat(admin.page.innerText(".change-list")).contains("Definir la visión", "Acordar la visión");
             admin.mustBeSound();
         }

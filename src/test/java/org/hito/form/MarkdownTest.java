@@ -40,7 +40,11 @@ class MarkdownTest {
 
     @Test
     void italicsCodeAndLinksAreUnderstood() {
-        assertThat(Markdown.blocks("_Lea_ `a_b` **[la guía](https://example.org/a_b_c)** x_y_z 2 * 3 * 4 [no](javascript:x)").get(0).lines().get(0))
+        assertThat(Markdown.blocks(
+                                "_Lea_ `a_b` **[la guía](https://example.org/a_b_c)** x_y_z 2 * 3 * 4 [no](javascript:x)")
+                        .get(0)
+                        .lines()
+                        .get(0))
                 .containsExactly(
                         new Span("Lea", false, Span.Style.ITALIC, ""),
                         new Span(" ", false),

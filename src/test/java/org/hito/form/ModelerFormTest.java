@@ -48,7 +48,9 @@ class ModelerFormTest {
 
     @Test
     void harmlessExtrasAreTolerated() {
-        FormSchema form = FormSchema.read("forms/creation/Form_Review.form", """
+        FormSchema form = FormSchema.read(
+                "forms/creation/Form_Review.form",
+                """
                 {"id":"Form_Review","type":"default","versionTag":"2","executionPlatform":"Camunda Platform",
                  "executionPlatformVersion":"7.19.0","components":[
                   {"type":"text","label":"Text view","text":"Hola"},

@@ -228,7 +228,9 @@ class SchemaRefusalTest {
     @Test
     void namesEverythingAtOnce() {
         String form = TestForms.formJson(
-                "{'type':'html','key':'a'}", "{'type':'select','key':'b','label':'B'}", "{'type':'number','key':'c','increment':0}");
+                "{'type':'html','key':'a'}",
+                "{'type':'select','key':'b','label':'B'}",
+                "{'type':'number','key':'c','increment':0}");
 
         assertThat(problems(form)).extracting(SchemaProblem::field).containsExactly("a", "b", "c");
         assertThat(catchThrowableOfType(FormSchemaRefused.class, () -> FormSchema.read("x.form", form)))

@@ -120,14 +120,17 @@ abstract class ReleasedData {
 
     @Test
     void everyInitiativeCanBeMigratedToTheCurrentModels() {
-        String release = jdbc.queryForObject("SELECT id::text FROM modelling_release WHERE status = 'ACTIVE'", String.class);
+        String release =
+                jdbc.queryForObject("SELECT id::text FROM modelling_release WHERE status = 'ACTIVE'", String.class);
 
         List<JsonNode> changes = jdbc.queryForList("SELECT id::text FROM initiative", String.class).stream()
-                .map(id -> client.post("admin", "/api/initiatives/" + id + "/migration/rehearsal", Map.of("release", release)))
+                .map(id -> client.post(
+                        "admin", "/api/initiatives/" + id + "/migration/rehearsal", Map.of("release", release)))
                 .flatMap(it -> it.must(200).body().path("changes").valueStream())
                 .toList();
 
-        assertThat(changes).as("%s", changes)
+        assertThat(changes)
+                .as("%s", changes)
                 .extracting(it -> it.path("kind").asString())
                 .contains("PROCESS_MIGRATED")
                 .doesNotContain("BLOCKED", "STEP_SKIPPED", "TASK_REMOVED", "TASK_ADDED", "DRAFT_CHANGED");

@@ -46,15 +46,29 @@ class ReminderMailTest {
         jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(lawyer), lawyer);
         TaskRow task = tasks.openIn(stage.initiative()).get(0);
         String path = "/tasks/" + task.id();
-        ReminderSent reminder = new ReminderSent(task.processDefinition(), "ServiceTask_NotifyDelay", stage.initiative(), task.id(), Set.of(lawyer), path);
+        ReminderSent reminder = new ReminderSent(
+                task.processDefinition(),
+                "ServiceTask_NotifyDelay",
+                stage.initiative(),
+                task.id(),
+                Set.of(lawyer),
+                path);
 
-        publish(new TaskOpened(task.id(), task.process(), task.processInstance(), task.element(), stage.initiative(), null, List.of("named@" + lawyer)));
+        publish(new TaskOpened(
+                task.id(),
+                task.process(),
+                task.processInstance(),
+                task.element(),
+                stage.initiative(),
+                null,
+                List.of("named@" + lawyer)));
         publish(reminder);
         creation.work(stage);
         publish(reminder);
 
         assertThat(door.to(lawyer)).extracting(Mail::kind).containsExactly("TASK", "REMINDER");
-        assertThat(door.to(lawyer).get(1).plain()).contains("Avisar del retraso", creation.initiative(stage).name(), path);
+        assertThat(door.to(lawyer).get(1).plain())
+                .contains("Avisar del retraso", creation.initiative(stage).name(), path);
     }
 
     private void publish(Object event) {

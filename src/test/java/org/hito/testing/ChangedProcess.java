@@ -26,16 +26,20 @@ public final class ChangedProcess {
 
     /** Adds a user task after an element with one outgoing flow. Its form has the same id, and one required field, {@code opinion}. */
     public ChangedProcess step(String after, String id, String attributes) {
-        files.put("forms/" + folder + "/" + id + ".form",
+        files.put(
+                "forms/" + folder + "/" + id + ".form",
                 """
                 {"id": "%s", "title": "Concepto jurídico", "type": "default", "schemaVersion": 18,
                  "executionPlatform": "Camunda Platform", "executionPlatformVersion": "7.24.0", "components": [
                   {"id": "Field_1", "type": "textarea", "key": "opinion", "label": "Concepto", "validate": {"required": true}}]}
-                """.formatted(id));
-        Matcher flow = Pattern.compile("(<bpmn:sequenceFlow id=\"([^\"]+)\"[^>]*sourceRef=\")" + after + "\"").matcher(files.get(file));
+                """
+                        .formatted(id));
+        Matcher flow = Pattern.compile("(<bpmn:sequenceFlow id=\"([^\"]+)\"[^>]*sourceRef=\")" + after + "\"")
+                .matcher(files.get(file));
         assertThat(flow.find()).as("a flow from " + after).isTrue();
         replace("<bpmn:outgoing>" + flow.group(2) + "<", "<bpmn:outgoing>To_" + id + "<");
-        return replace(flow.group(),
+        return replace(
+                flow.group(),
                 """
                 <bpmn:userTask id="Task_%1$s" name="Revisión jurídica" camunda:formRef="%1$s" camunda:formRefBinding="deployment" %2$s>
                   <bpmn:documentation>Dé su concepto.</bpmn:documentation>
@@ -43,13 +47,15 @@ public final class ChangedProcess {
                 </bpmn:userTask>
                 <bpmn:sequenceFlow id="To_%1$s" sourceRef="%4$s" targetRef="Task_%1$s"/>
                 %5$sTask_%1$s"
-                """.formatted(id, attributes, flow.group(2), after, flow.group(1)));
+                """
+                        .formatted(id, attributes, flow.group(2), after, flow.group(1)));
     }
 
     /** Attaches the non-interrupting event {@code Timer} to a task. It leads to the service task {@code Remind}. */
     public ChangedProcess reminder(String task, String when, String delegate, String recipients) {
         String start = "<bpmn:userTask id=\"" + task + "\"";
-        return replace(start,
+        return replace(
+                start,
                 """
                 <bpmn:boundaryEvent id="Timer" name="Plazo" cancelActivity="false" attachedToRef="%1$s">
                   <bpmn:outgoing>ToRemind</bpmn:outgoing>
@@ -63,15 +69,25 @@ public final class ChangedProcess {
                 <bpmn:endEvent id="Reminded" name="Recordado"><bpmn:incoming>ToReminded</bpmn:incoming></bpmn:endEvent>
                 <bpmn:sequenceFlow id="ToRemind" sourceRef="Timer" targetRef="Remind"/>
                 <bpmn:sequenceFlow id="ToReminded" sourceRef="Remind" targetRef="Reminded"/>
-                """.formatted(task, when.startsWith("R") ? "timeCycle" : "timeDuration", when, delegate, property(recipients)) + start);
+                """
+                                .formatted(
+                                        task,
+                                        when.startsWith("R") ? "timeCycle" : "timeDuration",
+                                        when,
+                                        delegate,
+                                        property(recipients))
+                        + start);
     }
 
     private static String property(String recipients) {
-        return recipients.isEmpty() ? "" : """
+        return recipients.isEmpty()
+                ? ""
+                : """
                 <bpmn:extensionElements><camunda:properties>
                   <camunda:property name="recipients" value="%s"/>
                 </camunda:properties></bpmn:extensionElements>
-                """.formatted(recipients);
+                """
+                        .formatted(recipients);
     }
 
     public ChangedProcess replace(String text, String replacement) {

@@ -71,7 +71,9 @@ public abstract class ReleaseTestBase {
     /** Activates these own files without a vote. They must pass the check. */
     protected ModelRelease activate(Map<String, String> files) {
         ModelRelease draft = draft(files);
-        assertThat(releases.withoutProblems(draft).denial()).as("%s", releases.problems(draft)).isEmpty();
+        assertThat(releases.withoutProblems(draft).denial())
+                .as("%s", releases.problems(draft))
+                .isEmpty();
         return transaction.execute(status -> activation.execute(draft));
     }
 

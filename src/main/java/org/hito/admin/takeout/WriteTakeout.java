@@ -101,11 +101,12 @@ class WriteTakeout {
             });
             percent.accept(100 * (before + ++written[0]) / steps);
         });
-        rows.query("""
+        rows.query(
+                """
                 SELECT 'logos/' || name AS name, content FROM community_logo_view
                 UNION ALL SELECT 'models/' || release || '/' || name, content FROM modelling_file ORDER BY name
-                """, (RowCallbackHandler)
-                row -> within(() -> {
+                """,
+                (RowCallbackHandler) row -> within(() -> {
                     begin(zip, row.getString("name"));
                     zip.write(row.getBytes("content"));
                 }));

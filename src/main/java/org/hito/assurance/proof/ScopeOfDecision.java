@@ -117,7 +117,9 @@ class ScopeOfDecision {
                         !access.papersOpen(item.id()) || initiative != null && access.areClosed(initiative),
                         () -> new NotAllowed("problem.recused"))
                 .unless(
-                        initiative == null ? access.seesOnlyAsSubmitter(item) : !HISTORY.contains(initiativeAccess.sight(initiatives.get(initiative))),
+                        initiative == null
+                                ? access.seesOnlyAsSubmitter(item)
+                                : !HISTORY.contains(initiativeAccess.sight(initiatives.get(initiative))),
                         () -> new NotAllowed("problem.history-not-visible"))
                 .unless(
                         rounds.last(item.id()).filter(Round::open).isPresent(),

@@ -35,7 +35,12 @@ public class ReopenDecision implements InputCommand<RoundContext, SentGrounds, R
     private final RoundList rounds;
     private final List<FinalDecisions> finalDecisions;
 
-    ReopenDecision(PutToVote putToVote, CouncilTrail trail, Bodies bodies, RoundList rounds, List<FinalDecisions> finalDecisions) {
+    ReopenDecision(
+            PutToVote putToVote,
+            CouncilTrail trail,
+            Bodies bodies,
+            RoundList rounds,
+            List<FinalDecisions> finalDecisions) {
         this.putToVote = putToVote;
         this.trail = trail;
         this.bodies = bodies;
@@ -55,7 +60,9 @@ public class ReopenDecision implements InputCommand<RoundContext, SentGrounds, R
         Permission permission = context.whileActive()
                 .unless(item.kind() == ItemKind.YEAR, () -> new StateMoved("problem.year-not-reopened-here"))
                 .unless(item.kind() != ItemKind.STRATEGIC, () -> new StateMoved("problem.milestone-not-reopened-here"))
-                .unless(finalDecisions.stream().anyMatch(it -> it.isFinal(item)), () -> new StateMoved("problem.decision-is-final"))
+                .unless(
+                        finalDecisions.stream().anyMatch(it -> it.isFinal(item)),
+                        () -> new StateMoved("problem.decision-is-final"))
                 .unless(round.end().status() != RoundStatus.CLOSED, () -> new StateMoved("problem.not-decided"));
         return permission.unless(
                 permission.isGranted() && context.reader().successions().later().containsKey(item.id()),

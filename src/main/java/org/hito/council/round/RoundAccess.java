@@ -145,7 +145,10 @@ public class RoundAccess implements ClosedDossiers {
     /** The acting person may open the round. */
     public boolean sees(Round round) {
         UUID person = currentActor.person();
-        return round.seatFor(person).isPresent() || sees(people.current(), round.item()) || keeps(round.item(), person) || isSubmittingAdministrator(round.item(), person);
+        return round.seatFor(person).isPresent()
+                || sees(people.current(), round.item())
+                || keeps(round.item(), person)
+                || isSubmittingAdministrator(round.item(), person);
     }
 
     /** An administrator follows the vote on a community matter that they submitted, such as a process release. */

@@ -40,7 +40,8 @@ public class DossierContent {
             DossierOpinions opinions,
             Documents documents,
             Directions directions,
-            JsonMapper json, DossierWaivers waivers) {
+            JsonMapper json,
+            DossierWaivers waivers) {
         this.dossiers = dossiers;
         this.registrations = registrations;
         this.checks = checks;

@@ -89,7 +89,8 @@ class DossierRecords implements RecordDeclaration {
         if (it.phase == Phase.IMPLEMENTATION) {
             processes.add(PhaseModels.LIFECYCLE);
         }
-        return jdbc.sql("SELECT EXISTS (SELECT 1 FROM inbox_task WHERE id = ? AND coalesce(part_of, process) = ANY (?))")
+        return jdbc.sql(
+                        "SELECT EXISTS (SELECT 1 FROM inbox_task WHERE id = ? AND coalesce(part_of, process) = ANY (?))")
                 .params(differs.ids().getOrDefault("task", ""), processes.toArray(String[]::new))
                 .query(Boolean.class)
                 .single();

@@ -1,8 +1,8 @@
 package org.hito.creation.dossier;
 
-import java.util.UUID;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import org.hito.creation.check.PhaseCheck;
 import org.hito.form.FormValue;
 import org.hito.initiative.Phase;

@@ -1,11 +1,11 @@
 package org.hito.creation.dossier;
 
-import org.hito.initiative.Initiatives;
-import org.hito.workflow.migration.StepWaiver;
-import java.util.function.Predicate;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
+import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
+import org.hito.workflow.migration.StepWaiver;
 import org.hito.workflow.migration.StepWaivers;
 import org.springframework.stereotype.Component;
 
@@ -32,11 +32,13 @@ class DossierWaivers {
 
     private boolean belongsTo(StepWaiver waiver, Phase phase, int round) {
         List<FrozenDossier> submitted = frozen.of(waiver.initiative());
-        Predicate<FrozenDossier> reportsIt = it -> it.content().contains(waiver.id().toString());
+        Predicate<FrozenDossier> reportsIt =
+                it -> it.content().contains(waiver.id().toString());
         return submitted.stream()
                 .filter(it -> it.phase() == phase && it.round() == round)
                 .findFirst()
                 .map(reportsIt::test)
-                .orElseGet(() -> submitted.stream().noneMatch(reportsIt) && initiatives.get(waiver.initiative()).phase() == phase);
+                .orElseGet(() -> submitted.stream().noneMatch(reportsIt)
+                        && initiatives.get(waiver.initiative()).phase() == phase);
     }
 }

@@ -122,7 +122,14 @@ public class ReadDossier {
                     changed));
         }
         return new DossierView(
-                phase, round, submitted, sections, checks(dossier), remarks(dossier), opinions.read(dossier), waivers(dossier));
+                phase,
+                round,
+                submitted,
+                sections,
+                checks(dossier),
+                remarks(dossier),
+                opinions.read(dossier),
+                waivers(dossier));
     }
 
     private Section section(
@@ -183,7 +190,10 @@ public class ReadDossier {
     }
 
     private List<DossierView.WaivedStep> waivers(JsonNode dossier) {
-        return dossier.path("waivers").valueStream().map(it -> json.treeToValue(it, DossierView.WaivedStep.class)).toList();
+        return dossier.path("waivers")
+                .valueStream()
+                .map(it -> json.treeToValue(it, DossierView.WaivedStep.class))
+                .toList();
     }
 
     private static List<DossierView.Remark> remarks(JsonNode dossier) {

@@ -114,7 +114,10 @@ class ItemText implements ComposedTitles {
                     text("creation.item.opinions", given, heard.path("advisers").size()));
         }
         for (JsonNode waiver : dossier.path("waivers")) {
-            lines.add(text("migration.waiver-line", waiver.path("step").asString(""), waiver.path("grounds").asString("")));
+            lines.add(text(
+                    "migration.waiver-line",
+                    waiver.path("step").asString(""),
+                    waiver.path("grounds").asString("")));
         }
         lines.add(text("creation.item.request", submitted.path("request").asString("")));
         lines.removeIf(String::isBlank);

@@ -75,10 +75,8 @@ class WayToCouncil {
         ahead.stream()
                 .takeWhile(it -> !SUBMIT.contains(it))
                 .filter(it -> !now.contains(it))
-                .map(it -> new Lack(
-                        models.labelIn(definition, it, locale),
-                        papers(definition, TaskRow.kebab(it)),
-                        null))
+                .map(it ->
+                        new Lack(models.labelIn(definition, it, locale), papers(definition, TaskRow.kebab(it)), null))
                 .forEach(lacks::add);
         return lacks;
     }

@@ -79,7 +79,8 @@ public class NextSteps {
             People people,
             TaskNames names,
             TaskThings things,
-            Charges charges, ExternalTasks externalTasks,
+            Charges charges,
+            ExternalTasks externalTasks,
             CommunityCalendar calendar,
             MessageSource messages) {
         this.rounds = rounds;
@@ -107,19 +108,22 @@ public class NextSteps {
     private List<NextStep> left(UUID initiative) {
         UUID reader = people.current().id();
         return charges.in(initiative).stream()
-                .map(it -> externalStep(it.left()).orElseGet(() -> new NextStep(
-                        messages.getMessage(
-                                "portfolio.left.step." + it.left().kind(), null, LocaleContextHolder.getLocale()),
-                        it.left().title(),
-                        people.all(it.people()).values().stream()
-                                .map(PersonView::displayName)
-                                .toList(),
-                        false,
-                        1,
-                        it.left().since(),
-                        it.until() == null ? null : calendar.endOf(it.until()),
-                        LeftOpen.path(it.left()),
-                        it.people().contains(reader))))
+                .map(it -> externalStep(it.left())
+                        .orElseGet(() -> new NextStep(
+                                messages.getMessage(
+                                        "portfolio.left.step." + it.left().kind(),
+                                        null,
+                                        LocaleContextHolder.getLocale()),
+                                it.left().title(),
+                                people.all(it.people()).values().stream()
+                                        .map(PersonView::displayName)
+                                        .toList(),
+                                false,
+                                1,
+                                it.left().since(),
+                                it.until() == null ? null : calendar.endOf(it.until()),
+                                LeftOpen.path(it.left()),
+                                it.people().contains(reader))))
                 .toList();
     }
 

@@ -73,7 +73,14 @@ final class AlertFinder {
         for (OverdueTask task : facts.tasks()) {
             Signal signal = YEAR_TASKS.get(task.element());
             if (signal != null) {
-                addIfPast(signal, task.due(), ReadRule.YEAR, url, number, year.nextPeriod().number(), year.periods());
+                addIfPast(
+                        signal,
+                        task.due(),
+                        ReadRule.YEAR,
+                        url,
+                        number,
+                        year.nextPeriod().number(),
+                        year.periods());
             }
         }
         for (YearAction action : facts.actions()) {

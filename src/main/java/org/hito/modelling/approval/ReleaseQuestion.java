@@ -49,11 +49,24 @@ class ReleaseQuestion implements ComposedTitles {
             lines.add(text(REASONS, reasons));
         }
         List<FileChanges> changes = comparison.changes(release);
-        lines.add(text(SCOPE, count(changes, ".bpmn"), count(changes, ".form"), count(changes, ".dmn"), count(changes, ".properties")));
+        lines.add(text(
+                SCOPE,
+                count(changes, ".bpmn"),
+                count(changes, ".form"),
+                count(changes, ".dmn"),
+                count(changes, ".properties")));
         lines.add(text(EFFECT));
         return new Question(
-                council, ItemKind.STRATEGIC, null, null, 1, text(TITLE, number), String.join("\n", lines),
-                List.of(ReleasePaper.of(release, text(PAPER, number))), List.of(), actor.person());
+                council,
+                ItemKind.STRATEGIC,
+                null,
+                null,
+                1,
+                text(TITLE, number),
+                String.join("\n", lines),
+                List.of(ReleasePaper.of(release, text(PAPER, number))),
+                List.of(),
+                actor.person());
     }
 
     @Override
@@ -72,7 +85,10 @@ class ReleaseQuestion implements ComposedTitles {
     }
 
     private static int count(List<FileChanges> changes, String extension) {
-        return changes.stream().filter(it -> it.file().endsWith(extension)).mapToInt(it -> it.changes().size()).sum();
+        return changes.stream()
+                .filter(it -> it.file().endsWith(extension))
+                .mapToInt(it -> it.changes().size())
+                .sum();
     }
 
     /** Always one line, so that typed text cannot pass for a line that Hito wrote. */

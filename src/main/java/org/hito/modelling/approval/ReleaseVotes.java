@@ -33,7 +33,12 @@ public class ReleaseVotes {
      * @param round null if the user may not open the round's page
      * @param deadline null unless a written vote is open
      */
-    public record VoteSummary(@Nullable UUID round, int number, @Nullable Instant deadline, List<String> remarks, List<Condition> conditions) {}
+    public record VoteSummary(
+            @Nullable UUID round,
+            int number,
+            @Nullable Instant deadline,
+            List<String> remarks,
+            List<Condition> conditions) {}
 
     private final ModelReleases releases;
     private final RoundList rounds;
@@ -42,7 +47,13 @@ public class ReleaseVotes {
     private final Bodies bodies;
     private final People people;
 
-    ReleaseVotes(ModelReleases releases, RoundList rounds, RoundAccess roundAccess, InitiativeAccess access, Bodies bodies, People people) {
+    ReleaseVotes(
+            ModelReleases releases,
+            RoundList rounds,
+            RoundAccess roundAccess,
+            InitiativeAccess access,
+            Bodies bodies,
+            People people) {
         this.releases = releases;
         this.rounds = rounds;
         this.roundAccess = roundAccess;
@@ -81,7 +92,9 @@ public class ReleaseVotes {
     }
 
     private boolean isCouncilMember() {
-        return bodies.communityCouncil().filter(access.bodiesOf(people.current().id())::contains).isPresent();
+        return bodies.communityCouncil()
+                .filter(access.bodiesOf(people.current().id())::contains)
+                .isPresent();
     }
 
     private Optional<Round> lastRound(ModelRelease release) {
@@ -94,7 +107,12 @@ public class ReleaseVotes {
                 roundAccess.sees(round) ? round.id() : null,
                 round.number(),
                 round.open() && !round.call().inSession() ? round.deadline() : null,
-                disclosed ? round.remarks("").stream().map(Remark::grounds).sorted().toList() : List.of(),
+                disclosed
+                        ? round.remarks("").stream()
+                                .map(Remark::grounds)
+                                .sorted()
+                                .toList()
+                        : List.of(),
                 disclosed ? round.conditions() : List.of());
     }
 }

@@ -36,7 +36,8 @@ public class SubmitRelease implements InputCommand<ModelRelease, SentGrounds, Su
     private final PutToVote putToVote;
     private final RoundList rounds;
 
-    SubmitRelease(ModelReleases releases, ReleaseQuestion question, Bodies bodies, PutToVote putToVote, RoundList rounds) {
+    SubmitRelease(
+            ModelReleases releases, ReleaseQuestion question, Bodies bodies, PutToVote putToVote, RoundList rounds) {
         this.releases = releases;
         this.question = question;
         this.bodies = bodies;
@@ -63,6 +64,10 @@ public class SubmitRelease implements InputCommand<ModelRelease, SentGrounds, Su
                 .orElseThrow(() -> new StateMoved("problem.model-vote-no-council"));
         UUID item = putToVote.execute(question.about(release, council, reasons));
         ModelRelease submitted = releases.submit(release.id(), item);
-        return new SubmittedRelease(submitted.id(), submitted.status(), submitted.hash(), rounds.last(item).orElseThrow().id());
+        return new SubmittedRelease(
+                submitted.id(),
+                submitted.status(),
+                submitted.hash(),
+                rounds.last(item).orElseThrow().id());
     }
 }

@@ -34,11 +34,12 @@ class VoteResults {
 
     @EventListener
     void on(RoundClosed event) {
-        ReleaseStatus status = switch (event.outcome()) {
-            case APPROVED, APPROVED_WITH_CONDITIONS -> ReleaseStatus.APPROVED;
-            case RETURNED -> ReleaseStatus.RETURNED;
-            case REJECTED -> ReleaseStatus.REJECTED;
-        };
+        ReleaseStatus status =
+                switch (event.outcome()) {
+                    case APPROVED, APPROVED_WITH_CONDITIONS -> ReleaseStatus.APPROVED;
+                    case RETURNED -> ReleaseStatus.RETURNED;
+                    case REJECTED -> ReleaseStatus.REJECTED;
+                };
         release(event.item(), event.initiative()).ifPresent(it -> end(it, status));
     }
 
@@ -60,7 +61,9 @@ class VoteResults {
     private void notifyAdministrators(ModelRelease release, String event) {
         notices.withdraw(LAPSED, null, Map.of("path", release.path()));
         notices.put(
-                people.having(Role.ADMINISTRATOR).stream().map(it -> Notices.key("owner", it.id())).toList(),
+                people.having(Role.ADMINISTRATOR).stream()
+                        .map(it -> Notices.key("owner", it.id()))
+                        .toList(),
                 event,
                 Map.of("number", release.number(), "path", release.path()),
                 null);

@@ -27,7 +27,8 @@ import org.hito.platform.StateMoved;
         errors = CommandRoute.Errors.ALL,
         notice = "model-vote.withdrawn")
 @Irreversible("confirm.withdraw-model-release")
-public class WithdrawRelease implements InputCommand<ModelRelease, SentGrounds, ModelRelease>, SubjectLoader<ModelRelease> {
+public class WithdrawRelease
+        implements InputCommand<ModelRelease, SentGrounds, ModelRelease>, SubjectLoader<ModelRelease> {
 
     private final ModelReleases releases;
     private final RoundsOfInitiative rounds;
@@ -55,13 +56,18 @@ public class WithdrawRelease implements InputCommand<ModelRelease, SentGrounds, 
     @Override
     public Permission permission(ModelRelease release) {
         return people.permission(Role.ADMINISTRATOR)
-                .unless(release.status() != ReleaseStatus.SUBMITTED, () -> new StateMoved("problem.model-release-status"));
+                .unless(
+                        release.status() != ReleaseStatus.SUBMITTED,
+                        () -> new StateMoved("problem.model-release-status"));
     }
 
     @Override
     public Permission precondition(ModelRelease release) {
         UUID item = release.item();
-        return Permission.granted().unless(item == null || !rounds.canBeTakenBack(item), () -> new StateMoved("problem.model-vote-not-open"));
+        return Permission.granted()
+                .unless(
+                        item == null || !rounds.canBeTakenBack(item),
+                        () -> new StateMoved("problem.model-vote-not-open"));
     }
 
     @Override

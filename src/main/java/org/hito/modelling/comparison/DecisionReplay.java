@@ -1,6 +1,5 @@
 package org.hito.modelling.comparison;
 
-import org.hito.workflow.region.ModelFiles;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,6 +19,7 @@ import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.web.Moments;
 import org.hito.workflow.engine.DecisionTrial;
+import org.hito.workflow.region.ModelFiles;
 import org.springframework.stereotype.Component;
 import org.springframework.util.ConcurrentLruCache;
 
@@ -33,10 +33,13 @@ public class DecisionReplay {
     private record Source(String decision, ByteBuffer content) {}
 
     /** @param after empty if the proposed table fails */
-    private record Replay(Recorded recorded, List<Map<String, Object>> before, Optional<List<Map<String, Object>>> after) {
+    private record Replay(
+            Recorded recorded, List<Map<String, Object>> before, Optional<List<Map<String, Object>>> after) {
 
         boolean differs() {
-            return after.map(it -> it.size() != before.size() || !without(it, before).isEmpty()).orElse(true);
+            return after.map(it ->
+                            it.size() != before.size() || !without(it, before).isEmpty())
+                    .orElse(true);
         }
     }
 
@@ -50,7 +53,13 @@ public class DecisionReplay {
     private final Initiatives initiatives;
     private final Moments moments;
 
-    DecisionReplay(ModelReleases releases, ReleaseComparison comparison, RecordedEvaluations evaluations, InitiativeHistory history, Initiatives initiatives, Moments moments) {
+    DecisionReplay(
+            ModelReleases releases,
+            ReleaseComparison comparison,
+            RecordedEvaluations evaluations,
+            InitiativeHistory history,
+            Initiatives initiatives,
+            Moments moments) {
         this.releases = releases;
         this.comparison = comparison;
         this.evaluations = evaluations;
@@ -65,12 +74,15 @@ public class DecisionReplay {
                 .filter(it -> it.file().endsWith(".dmn") && it.status() == FileChanges.Status.CHANGED)
                 .map(FileChanges::file)
                 .toList();
-        if (tables.isEmpty() || !release.isPending() || !releases.withoutProblems(release).isGranted()) {
+        if (tables.isEmpty()
+                || !release.isPending()
+                || !releases.withoutProblems(release).isGranted()) {
             return List.of();
         }
         FileSet active = comparison.files(releases.active());
         FileSet proposed = comparison.files(release);
-        List<Recorded> recorded = evaluations.latest(tables.stream().map(ModelFiles::id).toList());
+        List<Recorded> recorded =
+                evaluations.latest(tables.stream().map(ModelFiles::id).toList());
         Map<String, List<Replay>> replays = new LinkedHashMap<>();
         tables.forEach(file -> replays.put(file, replay(file, active, proposed, recorded)));
         List<HistoryEntry> readable = history.fullyReadable(replays.values().stream()
@@ -78,8 +90,10 @@ public class DecisionReplay {
                 .filter(Replay::differs)
                 .map(it -> it.recorded.entry())
                 .toList());
-        Map<HistoryEntry, Told> sentences = history.told(readable).stream().collect(Collectors.toMap(Told::entry, it -> it));
-        Map<UUID, String> names = initiatives.names(readable.stream().map(DecisionReplay::initiative).toList());
+        Map<HistoryEntry, Told> sentences =
+                history.told(readable).stream().collect(Collectors.toMap(Told::entry, it -> it));
+        Map<UUID, String> names = initiatives.names(
+                readable.stream().map(DecisionReplay::initiative).toList());
         return replays.entrySet().stream()
                 .map(it -> impact(it.getKey(), proposed, it.getValue(), sentences, names))
                 .toList();
@@ -91,11 +105,20 @@ public class DecisionReplay {
         DecisionTrial after = trials.get(new Source(decision, ByteBuffer.wrap(proposed.content(file))));
         return recorded.stream()
                 .filter(it -> it.decision().equals(decision))
-                .flatMap(it -> before.evaluate(it.inputs()).map(rows -> new Replay(it, rows, after.evaluate(it.inputs()))).stream())
+                .flatMap(it ->
+                        before
+                                .evaluate(it.inputs())
+                                .map(rows -> new Replay(it, rows, after.evaluate(it.inputs())))
+                                .stream())
                 .toList();
     }
 
-    private TableImpact impact(String file, FileSet proposed, List<Replay> replays, Map<HistoryEntry, Told> readable, Map<UUID, String> names) {
+    private TableImpact impact(
+            String file,
+            FileSet proposed,
+            List<Replay> replays,
+            Map<HistoryEntry, Told> readable,
+            Map<UUID, String> names) {
         TableOutline table = new TableOutline(ModelFiles.id(file), proposed.content(file), proposed.wording());
         List<Replay> different = replays.stream().filter(Replay::differs).toList();
         List<ReplayedCase> cases = new ArrayList<>();
@@ -108,7 +131,8 @@ public class DecisionReplay {
                         entry.sentence(),
                         entry.path(),
                         table.describe(without(replay.before, replay.after.orElse(List.of()))),
-                        replay.after.map(it -> table.describe(without(it, replay.before)))
+                        replay.after
+                                .map(it -> table.describe(without(it, replay.before)))
                                 .orElseGet(() -> List.of(proposed.wording().text("replay.fails")))));
             }
         }

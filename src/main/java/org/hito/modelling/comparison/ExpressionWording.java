@@ -19,7 +19,8 @@ final class ExpressionWording {
     private static final Pattern CYCLE = Pattern.compile("R(\\d{0,6})/(P\\w+)");
 
     private static final Map<String, String> OPERATORS = Map.of(
-            "==", "eq", "=", "eq", "!=", "ne", "<", "lt", "<=", "le", ">", "gt", ">=", "ge", "&&", "and", "||", "or", "!", "not");
+            "==", "eq", "=", "eq", "!=", "ne", "<", "lt", "<=", "le", ">", "gt", ">=", "ge", "&&", "and", "||", "or",
+            "!", "not");
 
     private final Wording wording;
 
@@ -32,7 +33,8 @@ final class ExpressionWording {
         String body = expression.replaceFirst("(?s)^[$#]\\{(.*)}$|^=(.*)", "$1$2");
         List<String> words = new ArrayList<>();
         String question = "";
-        for (String token : TOKEN.matcher(body).results().map(MatchResult::group).toList()) {
+        for (String token :
+                TOKEN.matcher(body).results().map(MatchResult::group).toList()) {
             if (labels.containsKey(token)) {
                 question = token;
                 words.add(wording.quote(labels.get(token)));

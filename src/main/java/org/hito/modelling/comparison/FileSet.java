@@ -1,6 +1,5 @@
 package org.hito.modelling.comparison;
 
-import org.hito.workflow.region.ModelFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -18,14 +17,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.modelling.comparison.FileChanges.Change;
 import org.hito.modelling.comparison.FileChanges.Status;
+import org.hito.workflow.region.ModelFiles;
 import tools.jackson.core.JacksonException;
 
 /** All files of a release, including the standard ones, with the wording in which they are described. */
 record FileSet(Map<String, byte[]> files, Wording wording) {
 
     private static final Pattern COMPARED = Pattern.compile(".*\\.(bpmn|dmn|form|properties)");
-
-    
 
     byte[] content(String file) {
         return Objects.requireNonNull(files.get(file));

@@ -17,7 +17,15 @@ import tools.jackson.databind.node.BooleanNode;
 final class FormOutline {
 
     private static final Set<String> IGNORED = Set.of(
-            "id", "key", "path", "components", "layout", "exporter", "executionPlatform", "executionPlatformVersion", "schemaVersion");
+            "id",
+            "key",
+            "path",
+            "components",
+            "layout",
+            "exporter",
+            "executionPlatform",
+            "executionPlatformVersion",
+            "schemaVersion");
 
     /** Editors save these switches even if they are off. */
     private static final Set<String> OFF_BY_DEFAULT = Set.of("readonly", "disabled", "searchable", "multiple");
@@ -103,7 +111,11 @@ final class FormOutline {
         if (json.isObject()) {
             putAll(part, key + ".", json);
         } else if (key.equals("values")) {
-            part.put(key, wording.label(key), options(json, it -> first(it, "label") + " (" + first(it, "value") + ")"), options(json, it -> first(it, "label")));
+            part.put(
+                    key,
+                    wording.label(key),
+                    options(json, it -> first(it, "label") + " (" + first(it, "value") + ")"),
+                    options(json, it -> first(it, "label")));
         } else {
             String value = json.isString() ? json.stringValue() : json.toString();
             part.put(key, wording.label(key), value, describe(key, value));

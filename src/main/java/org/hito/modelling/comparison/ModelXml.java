@@ -24,7 +24,8 @@ final class ModelXml {
 
     private static final int MAX_DEPTH = 100;
 
-    private static final Pattern STANDARD = Pattern.compile("https?://www.omg.org/spec/(BPMN|DMN)/\\d+/(MODEL/?|dmn.xsd)");
+    private static final Pattern STANDARD =
+            Pattern.compile("https?://www.omg.org/spec/(BPMN|DMN)/\\d+/(MODEL/?|dmn.xsd)");
 
     private static final Pattern CAMUNDA = Pattern.compile("http://camunda.org/schema/1.0/(bpmn|dmn)");
 
@@ -58,7 +59,9 @@ final class ModelXml {
     }
 
     static List<Element> children(Element parent) {
-        return DomUtils.getChildElements(parent).stream().filter(it -> !isLayout(it)).toList();
+        return DomUtils.getChildElements(parent).stream()
+                .filter(it -> !isLayout(it))
+                .toList();
     }
 
     static List<Element> children(Element parent, String name) {
@@ -83,7 +86,8 @@ final class ModelXml {
             if (skipped.test(child)) {
                 continue;
             }
-            String name = name(child).equals("camunda.property") ? "property." + child.getAttribute("name") : name(child);
+            String name =
+                    name(child).equals("camunda.property") ? "property." + child.getAttribute("name") : name(child);
             int count = counts.merge(name, 1, Integer::sum);
             String path = prefix + name + (count == 1 ? "" : "[" + count + "]");
             int size = values.size();
@@ -103,6 +107,7 @@ final class ModelXml {
     }
 
     private static boolean isLayout(Node node) {
-        return node.getNamespaceURI() != null && LAYOUT.matcher(node.getNamespaceURI()).matches();
+        return node.getNamespaceURI() != null
+                && LAYOUT.matcher(node.getNamespaceURI()).matches();
     }
 }

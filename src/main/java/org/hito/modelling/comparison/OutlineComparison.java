@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 record OutlineComparison(Outline before, Outline after, Wording wording) {
 
     /** The title of a new part already shows these properties. */
-    private static final Set<String> IN_TITLE = Set.of("kind", "name", "label", "dateLabel", "title", "decision.name", "translation");
+    private static final Set<String> IN_TITLE =
+            Set.of("kind", "name", "label", "dateLabel", "title", "decision.name", "translation");
 
     List<Change> changes() {
         Map<String, Part> remaining = new HashMap<>(before.byId());
@@ -75,9 +76,10 @@ record OutlineComparison(Outline before, Outline after, Wording wording) {
             Property to = part.properties().getOrDefault(key, none);
             if (!from.value().equals(to.value())) {
                 // Different values can read the same, such as two forms with the same title.
-                details.add(from.text().equals(to.text())
-                        ? new Detail(property.label(), from.value(), to.value())
-                        : new Detail(property.label(), from.text(), to.text()));
+                details.add(
+                        from.text().equals(to.text())
+                                ? new Detail(property.label(), from.value(), to.value())
+                                : new Detail(property.label(), from.text(), to.text()));
             }
         });
         return details;
@@ -87,7 +89,8 @@ record OutlineComparison(Outline before, Outline after, Wording wording) {
         int index = outline.sequence().indexOf(part);
         return index < 1
                 ? wording.text("position.first")
-                : wording.text("position.after", outline.sequence().get(index - 1).name());
+                : wording.text(
+                        "position.after", outline.sequence().get(index - 1).name());
     }
 
     /** The fewest parts that explain the new order: those outside a longest subsequence that is still in the old order. */

@@ -57,7 +57,10 @@ final class ProcessOutline {
     Outline outline() {
         return new Outline(
                 wording.text("kind.process") + " " + name(process),
-                nodes.values().stream().sorted(Comparator.comparing(it -> ModelXml.name(it).endsWith("Gateway"))).map(this::part).toList(),
+                nodes.values().stream()
+                        .sorted(Comparator.comparing(it -> ModelXml.name(it).endsWith("Gateway")))
+                        .map(this::part)
+                        .toList(),
                 List.of());
     }
 
@@ -90,7 +93,8 @@ final class ProcessOutline {
         if (node.hasAttribute("attachedToRef")) {
             values.putIfAbsent("cancelActivity", "true");
         }
-        if (node.getParentNode() instanceof Element parent && ModelXml.name(parent).equals("subProcess")) {
+        if (node.getParentNode() instanceof Element parent
+                && ModelXml.name(parent).equals("subProcess")) {
             values.put("parent", parent.getAttribute("id"));
         }
         return values;
@@ -180,7 +184,8 @@ final class ProcessOutline {
     private String name(String id) {
         Element node = nodes.get(id);
         if (node != null && isNamed(id)) {
-            return wording.quote(wording.translate(id.equals(process) ? id : process + "." + id, node.getAttribute("name")));
+            return wording.quote(
+                    wording.translate(id.equals(process) ? id : process + "." + id, node.getAttribute("name")));
         }
         return flowsBySource.getOrDefault(id, List.of()).stream()
                 .map(it -> it.getAttribute("targetRef"))

@@ -50,7 +50,8 @@ public class ReleaseComparison {
         Locale language = LocaleContextHolder.getLocale();
         return new FileSet(
                 release == null ? ShippedModels.files() : releases.allFiles(release.id()),
-                new Wording(messages, language, key -> language.getLanguage().equals("en") ? english(release, key) : null));
+                new Wording(
+                        messages, language, key -> language.getLanguage().equals("en") ? english(release, key) : null));
     }
 
     private @Nullable ModelRelease base(ModelRelease release) {

@@ -17,5 +17,6 @@ public record TableImpact(String file, int replayed, int different, List<Replaye
      * @param before the results that only the active table gives
      * @param after the results that only the proposed table gives
      */
-    public record ReplayedCase(String initiative, LocalDate date, String summary, String path, List<String> before, List<String> after) {}
+    public record ReplayedCase(
+            String initiative, LocalDate date, String summary, String path, List<String> before, List<String> after) {}
 }

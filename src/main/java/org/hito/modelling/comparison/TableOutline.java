@@ -12,7 +12,14 @@ import org.w3c.dom.Element;
 final class TableOutline {
 
     private static final Set<String> DRAWING = Set.of(
-            "inputData", "requiredInput", "knowledgeSource", "authorityRequirement", "textAnnotation", "association", "exporter", "exporterVersion");
+            "inputData",
+            "requiredInput",
+            "knowledgeSource",
+            "authorityRequirement",
+            "textAnnotation",
+            "association",
+            "exporter",
+            "exporterVersion");
 
     private static final Set<String> OWN_PARTS = Set.of("input", "output", "rule", "inputEntry", "outputEntry");
 
@@ -88,14 +95,19 @@ final class TableOutline {
                     "cell." + columnId(columns.get(i)),
                     wording.text("cell." + kind, heading(columns.get(i))),
                     cell,
-                    kind.equals("output") ? result(cell.replaceFirst("^\"([^\"]*)\"$", "$1")) : new ExpressionWording(wording).cell(cell));
+                    kind.equals("output")
+                            ? result(cell.replaceFirst("^\"([^\"]*)\"$", "$1"))
+                            : new ExpressionWording(wording).cell(cell));
         }
     }
 
     private Part part(String id, String kind, String name, Map<String, String> values) {
         Part part = new Part(id, wording.text("kind." + kind), name);
         values.forEach((key, value) -> part.put(
-                key, wording.label(key), value, key.endsWith("hitPolicy") ? wording.textOr("hit-policy." + value, value) : value));
+                key,
+                wording.label(key),
+                value,
+                key.endsWith("hitPolicy") ? wording.textOr("hit-policy." + value, value) : value));
         return part;
     }
 
@@ -107,7 +119,9 @@ final class TableOutline {
     }
 
     private static String columnId(Element column) {
-        return column.hasAttribute("id") ? column.getAttribute("id") : values(column).toString();
+        return column.hasAttribute("id")
+                ? column.getAttribute("id")
+                : values(column).toString();
     }
 
     private String heading(Element column) {
@@ -119,6 +133,7 @@ final class TableOutline {
     }
 
     private static Map<String, String> values(Element element) {
-        return ModelXml.flatten(element, it -> DRAWING.contains(ModelXml.name(it)) || OWN_PARTS.contains(ModelXml.name(it)));
+        return ModelXml.flatten(
+                element, it -> DRAWING.contains(ModelXml.name(it)) || OWN_PARTS.contains(ModelXml.name(it)));
     }
 }

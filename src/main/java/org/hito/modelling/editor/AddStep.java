@@ -49,7 +49,10 @@ class AddStep implements GuidedChange {
         }
         FormTexts translations = texts.translations(file);
         return StepInsertion.predecessors(file.xml()).stream()
-                .map(task -> new Item(ModelXml.id(task), translations.text(file.id() + "." + ModelXml.id(task)).orElse(task.getAttribute("name")), ""))
+                .map(task -> new Item(
+                        ModelXml.id(task),
+                        translations.text(file.id() + "." + ModelXml.id(task)).orElse(task.getAttribute("name")),
+                        ""))
                 .toList();
     }
 
@@ -58,8 +61,15 @@ class AddStep implements GuidedChange {
         List<FormOption> when = new ArrayList<>(List.of(new FormOption(ALWAYS, texts.message("always"))));
         conditions.after(file, after).forEach(it -> when.add(new FormOption(it.expression(), it.label())));
         ObjectNode initial = JsonNodeFactory.instance.objectNode().put("condition", ALWAYS);
-        initial.putArray("questions").addObject().put("type", FieldType.TEXTAREA.name()).put("required", true);
-        return new Prompt(texts.editorForm("step").withChoice("who", performers.options(file, LocaleContextHolder.getLocale())).withChoice("condition", when), initial);
+        initial.putArray("questions")
+                .addObject()
+                .put("type", FieldType.TEXTAREA.name())
+                .put("required", true);
+        return new Prompt(
+                texts.editorForm("step")
+                        .withChoice("who", performers.options(file, LocaleContextHolder.getLocale()))
+                        .withChoice("condition", when),
+                initial);
     }
 
     @Override
@@ -69,12 +79,20 @@ class AddStep implements GuidedChange {
         DraftFile form = createForm(file.formNamed(file.freeFileId(name)), answers);
         StepInsertion.Condition condition = conditions.after(file, after).stream()
                 .filter(it -> it.expression().equals(answers.path("condition").asString()))
-                .findFirst().map(it -> it.complete(answers.path("limit"))).orElse(null);
+                .findFirst()
+                .map(it -> it.complete(answers.path("limit")))
+                .orElse(null);
         ModelXml process = file.xml();
         Map<String, String> english = new HashMap<>();
-        new StepInsertion(process, after).insert(new StepInsertion.Step(
-                        wording(answers, "name"), wording(answers, "instructions"), form.id(), who, performers.laneName(who),
-                        answers.path("dueDays").asInt(0), condition))
+        new StepInsertion(process, after)
+                .insert(new StepInsertion.Step(
+                        wording(answers, "name"),
+                        wording(answers, "instructions"),
+                        form.id(),
+                        who,
+                        performers.laneName(who),
+                        answers.path("dueDays").asInt(0),
+                        condition))
                 .forEach((key, text) -> english.put(file.id() + "." + key, text));
         return texts.withEnglish(new DraftFile(file.name(), form.own()).withContent(process.bytes()), english);
     }
@@ -86,19 +104,26 @@ class AddStep implements GuidedChange {
         // Conditions read an answer by its key, so the key must not occur in another form.
         Set<String> taken = DraftFile.all(file.own()).stream()
                 .filter(it -> it.type() == DraftFile.Type.FORM && it.folder().equals(file.folder()))
-                .flatMap(it -> it.schema().stream()).flatMap(it -> FormField.flatten(it.fields()).stream())
-                .map(FormField::key).collect(Collectors.toCollection(HashSet::new));
+                .flatMap(it -> it.schema().stream())
+                .flatMap(it -> FormField.flatten(it.fields()).stream())
+                .map(FormField::key)
+                .collect(Collectors.toCollection(HashSet::new));
         for (JsonNode question : answers.path("questions")) {
             Wording label = wording(question, "label");
-            String key = Identifiers.unique(StringUtils.uncapitalize(Identifiers.pascalCase(label.spanish())), taken::contains);
+            String key = Identifiers.unique(
+                    StringUtils.uncapitalize(Identifiers.pascalCase(label.spanish())), taken::contains);
             taken.add(key);
             FieldType type = FieldType.valueOf(question.path("type").asString());
-            ObjectNode field = form.add(type, key, label.spanish(), question.path("required").asBoolean(false));
+            ObjectNode field = form.add(
+                    type, key, label.spanish(), question.path("required").asBoolean(false));
             english.put(file.textPrefix() + "." + key, label.english());
             if (type == FieldType.RADIO) {
                 for (Wording option : List.of(Wording.YES, Wording.NO)) {
                     String value = option.english().toUpperCase(Locale.ROOT);
-                    field.withArrayProperty("values").addObject().put("value", value).put("label", option.spanish());
+                    field.withArrayProperty("values")
+                            .addObject()
+                            .put("value", value)
+                            .put("label", option.spanish());
                     english.put(file.textPrefix() + "." + key + "." + value, option.english());
                 }
             }
@@ -107,6 +132,7 @@ class AddStep implements GuidedChange {
     }
 
     private static Wording wording(JsonNode answers, String key) {
-        return new Wording(answers.path(key).asString(""), answers.path(key + "English").asString(""));
+        return new Wording(
+                answers.path(key).asString(""), answers.path(key + "English").asString(""));
     }
 }

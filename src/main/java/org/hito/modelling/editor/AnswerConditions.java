@@ -32,8 +32,11 @@ class AnswerConditions {
         }
 
         StepInsertion.Condition complete(JsonNode limit) {
-            String number = needsNumber() ? " " + limit.decimalValue().stripTrailingZeros().toPlainString() : "";
-            return new StepInsertion.Condition(expression + number, question, new Wording(answer.spanish() + number, answer.english() + number));
+            String number = needsNumber()
+                    ? " " + limit.decimalValue().stripTrailingZeros().toPlainString()
+                    : "";
+            return new StepInsertion.Condition(
+                    expression + number, question, new Wording(answer.spanish() + number, answer.english() + number));
         }
     }
 
@@ -50,22 +53,32 @@ class AnswerConditions {
     /** Conditions on the answers of the task and of the tasks that are always done before it. */
     List<Offer> after(DraftFile process, String task) {
         ModelXml model = process.xml();
-        return offers(process, model.all("userTask").stream().filter(it -> !reachedWithout(model, ModelXml.id(it)).contains(task)).toList());
+        return offers(
+                process,
+                model.all("userTask").stream()
+                        .filter(it -> !reachedWithout(model, ModelXml.id(it)).contains(task))
+                        .toList());
     }
 
     /** The elements that a process can reach without completing the task. */
     private static Set<String> reachedWithout(ModelXml model, String task) {
-        Map<String, List<String>> sources = model.all("sequenceFlow").stream().collect(Collectors.groupingBy(
-                it -> it.getAttribute("targetRef"), Collectors.mapping(it -> it.getAttribute("sourceRef"), Collectors.toList())));
-        Set<String> joins = model.all("parallelGateway").stream().map(ModelXml::id).collect(Collectors.toSet());
+        Map<String, List<String>> sources = model.all("sequenceFlow").stream()
+                .collect(Collectors.groupingBy(
+                        it -> it.getAttribute("targetRef"),
+                        Collectors.mapping(it -> it.getAttribute("sourceRef"), Collectors.toList())));
+        Set<String> joins =
+                model.all("parallelGateway").stream().map(ModelXml::id).collect(Collectors.toSet());
         Set<String> reached = Stream.concat(model.all("startEvent").stream(), model.all("boundaryEvent").stream())
-                .map(ModelXml::id).collect(Collectors.toCollection(HashSet::new));
+                .map(ModelXml::id)
+                .collect(Collectors.toCollection(HashSet::new));
         sources.remove(task);
         int known;
         do {
             known = reached.size();
             sources.forEach((target, from) -> {
-                if (joins.contains(target) ? reached.containsAll(from) : from.stream().anyMatch(reached::contains)) {
+                if (joins.contains(target)
+                        ? reached.containsAll(from)
+                        : from.stream().anyMatch(reached::contains)) {
                     reached.add(target);
                 }
             });
@@ -77,26 +90,42 @@ class AnswerConditions {
         Map<String, List<Offer>> byKey = new LinkedHashMap<>();
         for (Element task : tasks) {
             DraftFile form = process.formOf(task);
-            form.schema().filter(it -> ModelXml.below(task, "multiInstanceLoopCharacteristics").isEmpty()).ifPresent(schema -> {
-                Map<String, String> english = texts.english(form);
-                for (OwnVariables.Variable answer : OwnVariables.readableAnswers(schema)) {
-                    FormField field = schema.field(answer.name()).orElseThrow();
-                    byKey.put(answer.name(), offers(answer, field, form.textPrefix() + "." + field.path(), english));
-                }
-            });
+            form.schema()
+                    .filter(it -> ModelXml.below(task, "multiInstanceLoopCharacteristics")
+                            .isEmpty())
+                    .ifPresent(schema -> {
+                        Map<String, String> english = texts.english(form);
+                        for (OwnVariables.Variable answer : OwnVariables.readableAnswers(schema)) {
+                            FormField field = schema.field(answer.name()).orElseThrow();
+                            byKey.put(
+                                    answer.name(),
+                                    offers(answer, field, form.textPrefix() + "." + field.path(), english));
+                        }
+                    });
         }
         return byKey.values().stream().flatMap(List::stream).toList();
     }
 
-    private static List<Offer> offers(OwnVariables.Variable answer, FormField field, String textKey, Map<String, String> english) {
+    private static List<Offer> offers(
+            OwnVariables.Variable answer, FormField field, String textKey, Map<String, String> english) {
         String name = answer.name();
         Wording question = new Wording(field.label(), english.getOrDefault(textKey, ""));
         return switch (answer.kind()) {
-            case BOOLEAN -> answer.values().contains(false) ? List.of(new Offer(name, question, Wording.YES), new Offer("!" + name, question, Wording.NO)) : List.of();
-            case NUMBER -> List.of(new Offer(name + " >=", question, Wording.same("≥")), new Offer(name + " <=", question, Wording.same("≤")));
-            case CHOICE -> field.options().stream()
-                    .map(it -> new Offer(name + " == '" + it.value() + "'", question, new Wording(it.label(), english.getOrDefault(textKey + "." + it.value(), ""))))
-                    .toList();
+            case BOOLEAN ->
+                answer.values().contains(false)
+                        ? List.of(new Offer(name, question, Wording.YES), new Offer("!" + name, question, Wording.NO))
+                        : List.of();
+            case NUMBER ->
+                List.of(
+                        new Offer(name + " >=", question, Wording.same("≥")),
+                        new Offer(name + " <=", question, Wording.same("≤")));
+            case CHOICE ->
+                field.options().stream()
+                        .map(it -> new Offer(
+                                name + " == '" + it.value() + "'",
+                                question,
+                                new Wording(it.label(), english.getOrDefault(textKey + "." + it.value(), ""))))
+                        .toList();
             case DATE, TEXT -> List.of();
         };
     }

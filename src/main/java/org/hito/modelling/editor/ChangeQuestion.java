@@ -51,7 +51,8 @@ class ChangeQuestion implements GuidedChange {
                 .put("hintEnglish", english.getOrDefault(key + ".help", ""))
                 .put("required", isRequired(field));
         for (JsonNode option : field.path("values")) {
-            initial.withArrayProperty("options").addObject()
+            initial.withArrayProperty("options")
+                    .addObject()
                     .put("label", option.path("label").asString(""))
                     .put("labelEnglish", english.getOrDefault(optionKey(key, option), ""));
         }
@@ -76,7 +77,8 @@ class ChangeQuestion implements GuidedChange {
         }
         boolean required = answers.path("required").asBoolean(false);
         if (isAnswered(field) && required != isRequired(field)) {
-            (field.path("validate") instanceof ObjectNode rules ? rules : field.putObject("validate")).put("required", required);
+            (field.path("validate") instanceof ObjectNode rules ? rules : field.putObject("validate"))
+                    .put("required", required);
         }
         for (int i = 0; i < field.path("values").size(); i++) {
             JsonNode answer = answers.path("options").path(i);
@@ -97,6 +99,7 @@ class ChangeQuestion implements GuidedChange {
     }
 
     private static boolean isAnswered(JsonNode field) {
-        return !field.path("readonly").asBoolean(false) && !field.path("type").asString("").equals(FieldType.GROUP.camundaName());
+        return !field.path("readonly").asBoolean(false)
+                && !field.path("type").asString("").equals(FieldType.GROUP.camundaName());
     }
 }

@@ -23,7 +23,8 @@ class ChangeThreshold implements GuidedChange {
     private static final Pattern NUMBER_CELL = Pattern.compile("([<>]=?|)\\s*(-?\\d{1,15}(?:\\.\\d{1,6})?)");
     private static final Map<String, String> COMPLEMENTS = Map.of(">=", "<", "<", ">=", "<=", ">", ">", "<=");
 
-    private record Cell(String position, Element rule, Element column, Element text, String operator, BigDecimal number) {
+    private record Cell(
+            String position, Element rule, Element column, Element text, String operator, BigDecimal number) {
 
         boolean sharesLimitWith(Cell other) {
             return column.equals(other.column) && number.compareTo(other.number) == 0;
@@ -44,17 +45,27 @@ class ChangeThreshold implements GuidedChange {
     @Override
     public List<Item> items(DraftFile file) {
         FormTexts translations = texts.translations(file);
-        return thresholds(file.xml()).stream().map(it -> it.get(0)).map(cell -> {
-            String column = translations.text(file.id() + "." + ModelXml.id(cell.column())).orElse(cell.column().getAttribute("label"));
-            String test = cell.text().getTextContent().strip().replace(">=", "≥").replace("<=", "≤");
-            return new Item(cell.position(), column + ": " + test, ModelXml.text(cell.rule(), "description"));
-        }).toList();
+        return thresholds(file.xml()).stream()
+                .map(it -> it.get(0))
+                .map(cell -> {
+                    String column = translations
+                            .text(file.id() + "." + ModelXml.id(cell.column()))
+                            .orElse(cell.column().getAttribute("label"));
+                    String test = cell.text()
+                            .getTextContent()
+                            .strip()
+                            .replace(">=", "≥")
+                            .replace("<=", "≤");
+                    return new Item(cell.position(), column + ": " + test, ModelXml.text(cell.rule(), "description"));
+                })
+                .toList();
     }
 
     @Override
     public Prompt prompt(DraftFile file, String position) {
         List<Cell> cells = threshold(file.xml(), position);
-        ObjectNode initial = JsonNodeFactory.instance.objectNode().put("value", cells.get(0).number());
+        ObjectNode initial =
+                JsonNodeFactory.instance.objectNode().put("value", cells.get(0).number());
         ArrayNode rules = initial.putArray("rules");
         cells.forEach(it -> rules.addObject().put("description", ModelXml.text(it.rule(), "description")));
         return new Prompt(texts.editorForm("threshold"), initial);
@@ -68,39 +79,63 @@ class ChangeThreshold implements GuidedChange {
         for (int i = 0; i < cells.size(); i++) {
             Cell cell = cells.get(i);
             cell.text().setTextContent((cell.operator() + " " + value).strip());
-            describe(table, cell.rule(), answers.path("rules").path(i).path("description").asString(""));
+            describe(
+                    table,
+                    cell.rule(),
+                    answers.path("rules").path(i).path("description").asString(""));
         }
         return file.withContent(table.bytes());
     }
 
     private static void describe(ModelXml table, Element rule, String text) {
-        ModelXml.below(rule, "description").stream().filter(it -> rule.equals(it.getParentNode())).forEach(rule::removeChild);
-        rule.insertBefore(table.create(rule.getNamespaceURI(), "description"), rule.getFirstChild()).setTextContent(text);
+        ModelXml.below(rule, "description").stream()
+                .filter(it -> rule.equals(it.getParentNode()))
+                .forEach(rule::removeChild);
+        rule.insertBefore(table.create(rule.getNamespaceURI(), "description"), rule.getFirstChild())
+                .setTextContent(text);
     }
 
     private static List<Cell> threshold(ModelXml table, String position) {
-        return thresholds(table).stream().filter(it -> it.get(0).position().equals(position)).findFirst()
+        return thresholds(table).stream()
+                .filter(it -> it.get(0).position().equals(position))
+                .findFirst()
                 .orElseThrow(() -> new NotFound("problem.not-found"));
     }
 
     private static List<List<Cell>> thresholds(ModelXml table) {
         List<Cell> cells = cells(table);
-        return cells.stream().map(cell -> {
-            List<Cell> sameLimit = cells.stream().filter(cell::sharesLimitWith).filter(it -> !it.operator().isEmpty()).toList();
-            return sameLimit.stream().anyMatch(it -> it.operator().equals(COMPLEMENTS.get(cell.operator()))) ? sameLimit : List.of(cell);
-        }).distinct().toList();
+        return cells.stream()
+                .map(cell -> {
+                    List<Cell> sameLimit = cells.stream()
+                            .filter(cell::sharesLimitWith)
+                            .filter(it -> !it.operator().isEmpty())
+                            .toList();
+                    return sameLimit.stream().anyMatch(it -> it.operator().equals(COMPLEMENTS.get(cell.operator())))
+                            ? sameLimit
+                            : List.of(cell);
+                })
+                .distinct()
+                .toList();
     }
 
     private static List<Cell> cells(ModelXml table) {
-        List<Element> columns = Stream.concat(table.all("input").stream(), table.all("output").stream()).toList();
+        List<Element> columns = Stream.concat(table.all("input").stream(), table.all("output").stream())
+                .toList();
         List<Element> rules = table.all("rule");
         List<Cell> cells = new ArrayList<>();
         for (int row = 0; row < rules.size(); row++) {
             List<Element> entries = ModelXml.below(rules.get(row), "text");
             for (int column = 0; column < Math.min(columns.size(), entries.size()); column++) {
-                Matcher cell = NUMBER_CELL.matcher(entries.get(column).getTextContent().strip());
+                Matcher cell =
+                        NUMBER_CELL.matcher(entries.get(column).getTextContent().strip());
                 if (cell.matches()) {
-                    cells.add(new Cell((row + 1) + "-" + (column + 1), rules.get(row), columns.get(column), entries.get(column), cell.group(1), new BigDecimal(cell.group(2))));
+                    cells.add(new Cell(
+                            (row + 1) + "-" + (column + 1),
+                            rules.get(row),
+                            columns.get(column),
+                            entries.get(column),
+                            cell.group(1),
+                            new BigDecimal(cell.group(2))));
                 }
             }
         }

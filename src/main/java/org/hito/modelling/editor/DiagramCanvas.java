@@ -45,7 +45,10 @@ final class DiagramCanvas {
     }
 
     List<Point> waypoints(Element flow) {
-        return drawing(flow).map(DiagramCanvas::pointsOf).filter(it -> it.size() > 1).orElseThrow(UnreadableFile::new);
+        return drawing(flow)
+                .map(DiagramCanvas::pointsOf)
+                .filter(it -> it.size() > 1)
+                .orElseThrow(UnreadableFile::new);
     }
 
     /** The vertical centres of all nodes. */
@@ -56,14 +59,21 @@ final class DiagramCanvas {
     /** Whether no node and no flow but the ignored one touches the area. A container may surround it. */
     boolean isFree(Rectangle area, Element ignoredFlow) {
         return nodes().map(DiagramCanvas::boundsOf).noneMatch(area::intersects)
-                && model.all("BPMNEdge").stream().filter(it -> !it.getAttribute(ELEMENT).equals(ModelXml.id(ignoredFlow)))
-                        .map(DiagramCanvas::pointsOf).noneMatch(it -> crosses(it, area))
-                && model.where("BPMNShape", "isExpanded", "true").stream().map(DiagramCanvas::boundsOf)
-                        .noneMatch(it -> it.intersects(area) && !it.contains(bounds(model.where("*", "id", ignoredFlow.getAttribute("sourceRef")).get(0))));
+                && model.all("BPMNEdge").stream()
+                        .filter(it -> !it.getAttribute(ELEMENT).equals(ModelXml.id(ignoredFlow)))
+                        .map(DiagramCanvas::pointsOf)
+                        .noneMatch(it -> crosses(it, area))
+                && model.where("BPMNShape", "isExpanded", "true").stream()
+                        .map(DiagramCanvas::boundsOf)
+                        .noneMatch(it -> it.intersects(area)
+                                && !it.contains(bounds(model.where("*", "id", ignoredFlow.getAttribute("sourceRef"))
+                                        .get(0))));
     }
 
     static boolean crosses(List<Point> route, Rectangle area) {
-        return IntStream.range(1, route.size()).anyMatch(i -> area.intersectsLine(route.get(i - 1).x, route.get(i - 1).y, route.get(i).x, route.get(i).y));
+        return IntStream.range(1, route.size())
+                .anyMatch(i ->
+                        area.intersectsLine(route.get(i - 1).x, route.get(i - 1).y, route.get(i).x, route.get(i).y));
     }
 
     /** Moves everything beyond the cut and stretches the containers that span it, like the space tool of a modeler. */
@@ -83,7 +93,8 @@ final class DiagramCanvas {
         }
         for (Element edge : model.all("BPMNEdge")) {
             List<Element> points = ModelXml.below(edge, "waypoint");
-            for (Element point : Stream.concat(points.stream(), ModelXml.below(edge, "Bounds").stream()).toList()) {
+            for (Element point : Stream.concat(points.stream(), ModelXml.below(edge, "Bounds").stream())
+                    .toList()) {
                 boolean beyond = number(point, axis.position) > cut;
                 add(point, axis.position, moved.getOrDefault(dockedTo(edge, points, point), beyond) ? distance : 0);
             }
@@ -112,7 +123,9 @@ final class DiagramCanvas {
     void drawLabel(Element element, Point anchor, boolean above) {
         int height = LINE_HEIGHT * (1 + element.getAttribute("name").length() / LINE_LENGTH);
         int top = above ? anchor.y - LABEL_MARGIN - height : anchor.y + LABEL_MARGIN;
-        appendBounds(model.append(drawing(element).orElseThrow(), "BPMNLabel"), new Rectangle(anchor.x - LABEL_WIDTH / 2, top, LABEL_WIDTH, height));
+        appendBounds(
+                model.append(drawing(element).orElseThrow(), "BPMNLabel"),
+                new Rectangle(anchor.x - LABEL_WIDTH / 2, top, LABEL_WIDTH, height));
     }
 
     /** The id of the node at which the point starts or ends its edge; empty for a bend. */
@@ -121,8 +134,10 @@ final class DiagramCanvas {
         if (index != 0 && index != points.size() - 1) {
             return "";
         }
-        return model.where("*", "id", edge.getAttribute(ELEMENT)).stream().findFirst()
-                .map(it -> it.getAttribute(index == 0 ? "sourceRef" : "targetRef")).orElse("");
+        return model.where("*", "id", edge.getAttribute(ELEMENT)).stream()
+                .findFirst()
+                .map(it -> it.getAttribute(index == 0 ? "sourceRef" : "targetRef"))
+                .orElse("");
     }
 
     private Optional<Element> drawing(Element element) {
@@ -160,20 +175,27 @@ final class DiagramCanvas {
 
     /** A pool, a lane or an expanded subprocess. */
     private static boolean isContainer(Element shape) {
-        return shape.hasAttribute("isHorizontal") || shape.getAttribute("isExpanded").equals("true");
+        return shape.hasAttribute("isHorizontal")
+                || shape.getAttribute("isExpanded").equals("true");
     }
 
     private static boolean isStraight(Point from, Point via, Point to) {
-        return via.equals(from) || via.equals(to) || (from.x == via.x && via.x == to.x) || (from.y == via.y && via.y == to.y);
+        return via.equals(from)
+                || via.equals(to)
+                || (from.x == via.x && via.x == to.x)
+                || (from.y == via.y && via.y == to.y);
     }
 
     private static Rectangle boundsOf(Element shape) {
         Element bounds = ModelXml.firstBelow(shape, "Bounds");
-        return new Rectangle(number(bounds, "x"), number(bounds, "y"), number(bounds, "width"), number(bounds, "height"));
+        return new Rectangle(
+                number(bounds, "x"), number(bounds, "y"), number(bounds, "width"), number(bounds, "height"));
     }
 
     private static List<Point> pointsOf(Element edge) {
-        return ModelXml.below(edge, "waypoint").stream().map(it -> new Point(number(it, "x"), number(it, "y"))).toList();
+        return ModelXml.below(edge, "waypoint").stream()
+                .map(it -> new Point(number(it, "x"), number(it, "y")))
+                .toList();
     }
 
     private static void add(Element element, String attribute, int amount) {

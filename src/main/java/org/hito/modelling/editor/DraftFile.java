@@ -2,7 +2,6 @@ package org.hito.modelling.editor;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import org.hito.workflow.region.ModelFiles;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +14,7 @@ import org.hito.form.FormSchema;
 import org.hito.form.FormSchemaRefused;
 import org.hito.platform.NotFound;
 import org.hito.workflow.engine.ShippedModels;
+import org.hito.workflow.region.ModelFiles;
 import org.w3c.dom.Element;
 
 /**
@@ -24,14 +24,21 @@ import org.w3c.dom.Element;
  */
 record DraftFile(String name, SortedMap<String, byte[]> own) {
 
-    enum Type { PROCESS, FORM, TABLE }
+    enum Type {
+        PROCESS,
+        FORM,
+        TABLE
+    }
 
     private static final Pattern EDITABLE = Pattern.compile("(bpmn|forms)/[^/]+/[^/]+\\.(bpmn|dmn|form)");
     private static final SortedMap<String, byte[]> SHIPPED = ShippedModels.files();
 
     static List<DraftFile> all(SortedMap<String, byte[]> own) {
         return Stream.concat(SHIPPED.keySet().stream(), own.keySet().stream())
-                .distinct().filter(EDITABLE.asMatchPredicate()).map(it -> new DraftFile(it, own)).toList();
+                .distinct()
+                .filter(EDITABLE.asMatchPredicate())
+                .map(it -> new DraftFile(it, own))
+                .toList();
     }
 
     public Type type() {
@@ -118,11 +125,12 @@ record DraftFile(String name, SortedMap<String, byte[]> own) {
 
     /** The Spanish title. */
     String title() {
-        String title = switch (type()) {
-            case FORM -> json().title();
-            case PROCESS -> xml().first("process").getAttribute("name");
-            case TABLE -> xml().first("decision").getAttribute("name");
-        };
+        String title =
+                switch (type()) {
+                    case FORM -> json().title();
+                    case PROCESS -> xml().first("process").getAttribute("name");
+                    case TABLE -> xml().first("decision").getAttribute("name");
+                };
         return title.isBlank() ? id() : title;
     }
 }

@@ -157,7 +157,12 @@ class DraftTexts {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return out.toString().lines().skip(1).sorted().collect(Collectors.joining("\n", "", "\n")).getBytes(UTF_8);
+        return out.toString()
+                .lines()
+                .skip(1)
+                .sorted()
+                .collect(Collectors.joining("\n", "", "\n"))
+                .getBytes(UTF_8);
     }
 
     private static boolean readsEnglish() {

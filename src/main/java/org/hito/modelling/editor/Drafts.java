@@ -50,7 +50,9 @@ class Drafts {
 
     /** Adds what every page about one file shows. */
     void describe(ModelRelease release, DraftFile file, Model model) {
-        model.addAttribute("release", release).addAttribute("file", file)
-                .addAttribute("fileTitle", texts.title(file)).addAttribute("version", texts.version(file));
+        model.addAttribute("release", release)
+                .addAttribute("file", file)
+                .addAttribute("fileTitle", texts.title(file))
+                .addAttribute("version", texts.version(file));
     }
 }

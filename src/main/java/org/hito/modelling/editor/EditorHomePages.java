@@ -46,11 +46,16 @@ class EditorHomePages {
         // The phases and their forms are changed most often, so they come first.
         List<FileLine> files = DraftFile.all(releases.ownFiles(release.id())).stream()
                 .map(it -> new FileLine(it.name(), texts.title(it), it.type(), it.folder(), it.isOwn()))
-                .sorted(Comparator.comparing((FileLine it) -> !it.name().matches("forms/creation/.*|.*/phase-.*")).thenComparing(FileLine::title, Collator.getInstance(locale)))
+                .sorted(Comparator.comparing((FileLine it) -> !it.name().matches("forms/creation/.*|.*/phase-.*"))
+                        .thenComparing(FileLine::title, Collator.getInstance(locale)))
                 .toList();
-        Map<DraftFile.Type, Map<String, List<FileLine>>> byType = files.stream().collect(Collectors.groupingBy(
-                FileLine::type, TreeMap::new, Collectors.groupingBy(FileLine::folder, LinkedHashMap::new, Collectors.toList())));
-        model.addAttribute("release", release).addAttribute("files", byType)
+        Map<DraftFile.Type, Map<String, List<FileLine>>> byType = files.stream()
+                .collect(Collectors.groupingBy(
+                        FileLine::type,
+                        TreeMap::new,
+                        Collectors.groupingBy(FileLine::folder, LinkedHashMap::new, Collectors.toList())));
+        model.addAttribute("release", release)
+                .addAttribute("files", byType)
                 .addAttribute("processes", byType.get(DraftFile.Type.PROCESS))
                 .addAttribute("ownFiles", files.stream().filter(FileLine::own).toList())
                 .addAttribute("maxTitle", MAX_TITLE)
@@ -61,8 +66,13 @@ class EditorHomePages {
     /** Adds an empty form or a decision table where the given process finds it. */
     @PostMapping("/model-releases/{id}/edit/new")
     @NotACommand(value = NotACommand.Reason.UPLOAD, api = Drafts.API)
-    String create(@PathVariable String id, @RequestParam(defaultValue = "") String file, @RequestParam(defaultValue = "") String title,
-            @RequestParam(defaultValue = "false") boolean table, RedirectAttributes redirect) throws IOException {
+    String create(
+            @PathVariable String id,
+            @RequestParam(defaultValue = "") String file,
+            @RequestParam(defaultValue = "") String title,
+            @RequestParam(defaultValue = "false") boolean table,
+            RedirectAttributes redirect)
+            throws IOException {
         ModelRelease release = drafts.editable(id);
         DraftFile process = drafts.file(release, file);
         if (title.isBlank() || title.length() > MAX_TITLE || title.chars().anyMatch(Character::isISOControl)) {
@@ -70,8 +80,10 @@ class EditorHomePages {
         }
         String fileId = process.freeFileId(title);
         DraftFile created = table
-                ? new DraftFile("bpmn/" + process.folder() + "/" + fileId + ".dmn", process.own()).withContent(newTable(fileId, title.strip()))
-                : process.formNamed(fileId).withContent(FormJson.create(fileId, title.strip()).bytes());
+                ? new DraftFile("bpmn/" + process.folder() + "/" + fileId + ".dmn", process.own())
+                        .withContent(newTable(fileId, title.strip()))
+                : process.formNamed(fileId)
+                        .withContent(FormJson.create(fileId, title.strip()).bytes());
         drafts.save(release, created);
         redirect.addAttribute("file", created.name());
         return "redirect:/model-releases/{id}/edit";

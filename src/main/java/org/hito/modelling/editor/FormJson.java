@@ -23,8 +23,14 @@ final class FormJson {
     }
 
     static FormJson create(String id, String title) {
-        ObjectNode root = JsonNodeFactory.instance.objectNode().put("title", title).put("id", id).put("type", "default")
-                .put("executionPlatform", "Camunda Platform").put("executionPlatformVersion", "7.24.0").put("schemaVersion", 18);
+        ObjectNode root = JsonNodeFactory.instance
+                .objectNode()
+                .put("title", title)
+                .put("id", id)
+                .put("type", "default")
+                .put("executionPlatform", "Camunda Platform")
+                .put("executionPlatformVersion", "7.24.0")
+                .put("schemaVersion", 18);
         root.putArray("components");
         return new FormJson(root);
     }
@@ -45,7 +51,11 @@ final class FormJson {
     }
 
     ObjectNode add(FieldType type, String key, String label, boolean required) {
-        ObjectNode field = root.withArrayProperty("components").addObject().put("type", type.camundaName()).put("id", "Field_" + key).put("key", key);
+        ObjectNode field = root.withArrayProperty("components")
+                .addObject()
+                .put("type", type.camundaName())
+                .put("id", "Field_" + key)
+                .put("key", key);
         if (type == FieldType.DATE) {
             field.put("subtype", "date");
         }

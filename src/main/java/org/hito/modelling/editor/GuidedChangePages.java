@@ -52,7 +52,12 @@ class GuidedChangePages {
     }
 
     @GetMapping("/model-releases/{id}/edit/change")
-    String form(@PathVariable String id, @RequestParam(name = "file", defaultValue = "") String name, @RequestParam(defaultValue = "") String element, Model model, Locale locale) {
+    String form(
+            @PathVariable String id,
+            @RequestParam(name = "file", defaultValue = "") String name,
+            @RequestParam(defaultValue = "") String element,
+            Model model,
+            Locale locale) {
         ModelRelease release = drafts.editable(id);
         GuidedChange.Prompt prompt = prompt(release, drafts.file(release, name), element, model);
         model.addAttribute("form", FormView.of(prompt.schema(), prompt.initial(), List.of(), messages, locale));
@@ -62,9 +67,16 @@ class GuidedChangePages {
     /** A rejected change shows the form again with everything that was typed. */
     @PostMapping("/model-releases/{id}/edit/change")
     @NotACommand(value = NotACommand.Reason.UPLOAD, api = Drafts.API)
-    String apply(@PathVariable String id, @RequestParam(name = "file", defaultValue = "") String name, @RequestParam(defaultValue = "") String element,
-            @RequestParam(name = "_version", defaultValue = "") String version, @RequestParam MultiValueMap<String, String> parameters,
-            Model model, Locale locale, HttpServletResponse response, RedirectAttributes redirect) {
+    String apply(
+            @PathVariable String id,
+            @RequestParam(name = "file", defaultValue = "") String name,
+            @RequestParam(defaultValue = "") String element,
+            @RequestParam(name = "_version", defaultValue = "") String version,
+            @RequestParam MultiValueMap<String, String> parameters,
+            Model model,
+            Locale locale,
+            HttpServletResponse response,
+            RedirectAttributes redirect) {
         ModelRelease release = drafts.editable(id);
         DraftFile file = drafts.file(release, name);
         GuidedChange.Prompt prompt = prompt(release, file, element, model);
@@ -74,7 +86,8 @@ class GuidedChangePages {
         try {
             if ("save".equals(parameters.getFirst(FormBody.ACTION))) {
                 drafts.requireVersion(file, version);
-                FormOutcome answers = FormData.check(prompt.schema(), typed.data(), prompt.initial(), FormData.Mode.COMPLETE);
+                FormOutcome answers =
+                        FormData.check(prompt.schema(), typed.data(), prompt.initial(), FormData.Mode.COMPLETE);
                 if (answers.ok()) {
                     drafts.save(release, changeOf(file).apply(file, element, answers.data()));
                     redirect.addAttribute("file", name).addFlashAttribute("notice", "model-editor.saved");
@@ -95,12 +108,19 @@ class GuidedChangePages {
     private GuidedChange.Prompt prompt(ModelRelease release, DraftFile file, String element, Model model) {
         GuidedChange change = changeOf(file);
         drafts.describe(release, file, model);
-        model.addAttribute("item", change.items(file).stream().filter(it -> it.element().equals(element)).findFirst()
-                .orElseThrow(() -> new NotFound("problem.not-found")));
+        model.addAttribute(
+                "item",
+                change.items(file).stream()
+                        .filter(it -> it.element().equals(element))
+                        .findFirst()
+                        .orElseThrow(() -> new NotFound("problem.not-found")));
         return change.prompt(file, element);
     }
 
     private GuidedChange changeOf(DraftFile file) {
-        return changes.stream().filter(it -> it.type() == file.type()).findFirst().orElseThrow();
+        return changes.stream()
+                .filter(it -> it.type() == file.type())
+                .findFirst()
+                .orElseThrow();
     }
 }

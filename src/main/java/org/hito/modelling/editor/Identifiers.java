@@ -34,7 +34,11 @@ final class Identifiers {
     }
 
     private static List<String> words(String name) {
-        List<String> words = WORD.matcher(SearchWords.whole(name)).results().map(MatchResult::group).limit(MAX_WORDS).toList();
+        List<String> words = WORD.matcher(SearchWords.whole(name))
+                .results()
+                .map(MatchResult::group)
+                .limit(MAX_WORDS)
+                .toList();
         return words.isEmpty() ? List.of("item") : words;
     }
 }

@@ -50,7 +50,9 @@ final class ModelXml {
     }
 
     List<Element> where(String name, String attribute, String value) {
-        return all(name).stream().filter(it -> it.getAttribute(attribute).equals(value)).toList();
+        return all(name).stream()
+                .filter(it -> it.getAttribute(attribute).equals(value))
+                .toList();
     }
 
     Element first(String name) {
@@ -89,7 +91,9 @@ final class ModelXml {
 
     static List<Element> below(Element parent, String name) {
         NodeList nodes = parent.getElementsByTagNameNS("*", name);
-        return IntStream.range(0, nodes.getLength()).mapToObj(it -> (Element) nodes.item(it)).toList();
+        return IntStream.range(0, nodes.getLength())
+                .mapToObj(it -> (Element) nodes.item(it))
+                .toList();
     }
 
     static Element firstBelow(Element parent, String name) {
@@ -98,7 +102,10 @@ final class ModelXml {
 
     /** The text of the first descendant with this name; empty if there is none. */
     static String text(Element parent, String name) {
-        return below(parent, name).stream().findFirst().map(it -> it.getTextContent().strip()).orElse("");
+        return below(parent, name).stream()
+                .findFirst()
+                .map(it -> it.getTextContent().strip())
+                .orElse("");
     }
 
     static String id(Element element) {

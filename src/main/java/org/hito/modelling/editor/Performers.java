@@ -36,26 +36,40 @@ class Performers {
         }
         List<FormOption> options = new ArrayList<>(List.of(new FormOption(TEAM, text(TEAM, locale))));
         options.addAll(assignees.roles(process.id()));
-        assignees.groups().forEach(it -> options.add(new FormOption(it.value(), text("own-group", locale, it.label()))));
-        assignees.people().forEach(it -> options.add(new FormOption(PERSON + it.value(), text("person", locale, it.label()))));
+        assignees
+                .groups()
+                .forEach(it -> options.add(new FormOption(it.value(), text("own-group", locale, it.label()))));
+        assignees
+                .people()
+                .forEach(it -> options.add(new FormOption(PERSON + it.value(), text("person", locale, it.label()))));
         return options;
     }
 
     String label(DraftFile process, String who, Locale locale) {
-        return options(process, locale).stream().filter(it -> it.value().equals(who)).findFirst().map(FormOption::label)
-                .orElseGet(() -> Arrays.stream(who.split(",")).map(it -> text(it.strip(), locale)).collect(Collectors.joining(", ")));
+        return options(process, locale).stream()
+                .filter(it -> it.value().equals(who))
+                .findFirst()
+                .map(FormOption::label)
+                .orElseGet(() -> Arrays.stream(who.split(","))
+                        .map(it -> text(it.strip(), locale))
+                        .collect(Collectors.joining(", ")));
     }
 
     /** Model files are never erased, so a lane does not carry a person's name. */
     Wording laneName(String who) {
         String key = who.startsWith(PERSON) ? "named-person" : who;
-        return assignees.groups().stream().filter(it -> it.value().equals(who)).findFirst().map(it -> Wording.same(it.label()))
+        return assignees.groups().stream()
+                .filter(it -> it.value().equals(who))
+                .findFirst()
+                .map(it -> Wording.same(it.label()))
                 .orElseGet(() -> new Wording(text(key, Locale.forLanguageTag("es")), text(key, Locale.ENGLISH)));
     }
 
     static String of(Element task) {
         String assignee = task.getAttributeNS(ModelXml.CAMUNDA, "assignee");
-        return assignee.isEmpty() || assignee.startsWith("${") ? task.getAttributeNS(ModelXml.CAMUNDA, "candidateGroups") : PERSON + assignee;
+        return assignee.isEmpty() || assignee.startsWith("${")
+                ? task.getAttributeNS(ModelXml.CAMUNDA, "candidateGroups")
+                : PERSON + assignee;
     }
 
     static void assign(Element task, String who) {
@@ -67,6 +81,7 @@ class Performers {
     }
 
     private String text(String key, Locale locale, Object... arguments) {
-        return Objects.requireNonNullElse(messages.getMessage("model-editor.who." + key.replace(',', '-'), arguments, null, locale), key);
+        return Objects.requireNonNullElse(
+                messages.getMessage("model-editor.who." + key.replace(',', '-'), arguments, null, locale), key);
     }
 }

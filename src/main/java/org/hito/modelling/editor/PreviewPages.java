@@ -41,7 +41,8 @@ class PreviewPages {
     private final Performers performers;
     private final MessageSource messages;
 
-    PreviewPages(ModelReleases releases, Drafts drafts, DraftTexts texts, Performers performers, MessageSource messages) {
+    PreviewPages(
+            ModelReleases releases, Drafts drafts, DraftTexts texts, Performers performers, MessageSource messages) {
         this.releases = releases;
         this.drafts = drafts;
         this.texts = texts;
@@ -50,46 +51,72 @@ class PreviewPages {
     }
 
     @GetMapping("/model-releases/{id}/preview")
-    String preview(@PathVariable String id, @RequestParam(name = "file", defaultValue = "") String name, @RequestParam(defaultValue = "") String element, Model model, Locale locale) {
-        load(id, name, element, model, locale).ifPresent(schema -> model.addAttribute("form", FormView.of(schema, JsonNodeFactory.instance.objectNode(), List.of(), messages, locale)));
+    String preview(
+            @PathVariable String id,
+            @RequestParam(name = "file", defaultValue = "") String name,
+            @RequestParam(defaultValue = "") String element,
+            Model model,
+            Locale locale) {
+        load(id, name, element, model, locale)
+                .ifPresent(schema -> model.addAttribute(
+                        "form",
+                        FormView.of(schema, JsonNodeFactory.instance.objectNode(), List.of(), messages, locale)));
         return "model-editor/preview";
     }
 
     /** The parameters start with an underscore, so that they cannot collide with the form's fields. */
     @PostMapping("/model-releases/{id}/preview")
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
-    String tryOut(@PathVariable String id, @RequestParam(name = "_file", defaultValue = "") String name, @RequestParam(name = "_element", defaultValue = "") String element,
-            @RequestParam MultiValueMap<String, String> parameters, Model model, Locale locale) {
+    String tryOut(
+            @PathVariable String id,
+            @RequestParam(name = "_file", defaultValue = "") String name,
+            @RequestParam(name = "_element", defaultValue = "") String element,
+            @RequestParam MultiValueMap<String, String> parameters,
+            Model model,
+            Locale locale) {
         load(id, name, element, model, locale).ifPresent(schema -> {
             TypedForm typed = TypedForm.of(schema, JsonNodeFactory.instance.objectNode(), parameters);
             boolean check = "check".equals(parameters.getFirst(FormBody.ACTION));
-            List<FieldError> errors = check ? FormData.check(schema, typed.data(), typed.initial(), FormData.Mode.COMPLETE).errors().stream()
-                    .filter(error -> schema.field(error.field()).filter(PreviewPages::needsInitiative).isEmpty()).toList() : List.of();
-            model.addAttribute("form", typed.again(errors, messages, locale)).addAttribute("accepted", check && errors.isEmpty());
+            List<FieldError> errors = check
+                    ? FormData.check(schema, typed.data(), typed.initial(), FormData.Mode.COMPLETE).errors().stream()
+                            .filter(error -> schema.field(error.field())
+                                    .filter(PreviewPages::needsInitiative)
+                                    .isEmpty())
+                            .toList()
+                    : List.of();
+            model.addAttribute("form", typed.again(errors, messages, locale))
+                    .addAttribute("accepted", check && errors.isEmpty());
         });
         return "model-editor/preview";
     }
 
     private static boolean needsInitiative(FormField field) {
-        return field.type() == FieldType.FILES || (field.type().isChoice() && field.options().isEmpty());
+        return field.type() == FieldType.FILES
+                || (field.type().isChoice() && field.options().isEmpty());
     }
 
     private Optional<FormSchema> load(String id, String name, String element, Model model, Locale locale) {
         ModelRelease release = releases.visible(id);
         DraftFile file = drafts.file(release, name);
         drafts.describe(release, file, model);
-        model.addAttribute("element", element).addAttribute("editable", releases.mayEdit(release).denial().isEmpty());
+        model.addAttribute("element", element)
+                .addAttribute("editable", releases.mayEdit(release).denial().isEmpty());
         if (file.type() == DraftFile.Type.FORM) {
             return localised(file);
         }
-        Element task = file.xml().where("userTask", "id", element).stream().findFirst().orElseThrow(() -> new NotFound("problem.not-found"));
+        Element task = file.xml().where("userTask", "id", element).stream()
+                .findFirst()
+                .orElseThrow(() -> new NotFound("problem.not-found"));
         FormTexts translations = texts.translations(file);
         String key = file.id() + "." + element;
-        model.addAttribute("task", new TaskPreview(
-                translations.text(key).orElse(task.getAttribute("name")),
-                translations.text(key + ".documentation").orElse(ModelXml.text(task, "documentation")),
-                performers.label(file, Performers.of(task), locale),
-                TaskAssignment.of(it -> task.getAttributeNS(ModelXml.CAMUNDA, it)).workingDays()));
+        model.addAttribute(
+                "task",
+                new TaskPreview(
+                        translations.text(key).orElse(task.getAttribute("name")),
+                        translations.text(key + ".documentation").orElse(ModelXml.text(task, "documentation")),
+                        performers.label(file, Performers.of(task), locale),
+                        TaskAssignment.of(it -> task.getAttributeNS(ModelXml.CAMUNDA, it))
+                                .workingDays()));
         return localised(file.formOf(task));
     }
 

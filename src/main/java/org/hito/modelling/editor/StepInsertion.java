@@ -17,7 +17,14 @@ final class StepInsertion {
      * @param lane the name of the lane to add if no lane has tasks of these people
      * @param dueDays working days, or 0 for no due date of its own
      */
-    record Step(Wording name, Wording instructions, String form, String who, Wording lane, int dueDays, @Nullable Condition condition) {}
+    record Step(
+            Wording name,
+            Wording instructions,
+            String form,
+            String who,
+            Wording lane,
+            int dueDays,
+            @Nullable Condition condition) {}
 
     record Condition(String expression, Wording question, Wording answer) {}
 
@@ -35,7 +42,9 @@ final class StepInsertion {
     /** The tasks that a step can follow. */
     static List<Element> predecessors(ModelXml model) {
         return model.all("userTask").stream()
-                .filter(it -> model.where("sequenceFlow", "sourceRef", ModelXml.id(it)).size() == 1)
+                .filter(it -> model.where("sequenceFlow", "sourceRef", ModelXml.id(it))
+                                .size()
+                        == 1)
                 .toList();
     }
 
@@ -57,9 +66,13 @@ final class StepInsertion {
         Element split = named(element("exclusiveGateway", "Gateway_Needs" + name), condition.question());
         Element join = element("exclusiveGateway", "Gateway_After" + name);
         previousLane.ifPresent(it -> assign(it, split, join));
-        StepLayout.Branch branch = new StepLayout.Branch(split, join, flow(previous, split), flow(split, task), flow(task, join), flow(split, join));
+        StepLayout.Branch branch = new StepLayout.Branch(
+                split, join, flow(previous, split), flow(split, task), flow(task, join), flow(split, join));
         Element expression = model.append(named(branch.taken(), condition.answer()), "conditionExpression");
-        expression.setAttributeNS(XMLConstants.W3C_XML_SCHEMA_INSTANCE_NS_URI, "xsi:type", expression.getTagName().replace("conditionExpression", "tFormalExpression"));
+        expression.setAttributeNS(
+                XMLConstants.W3C_XML_SCHEMA_INSTANCE_NS_URI,
+                "xsi:type",
+                expression.getTagName().replace("conditionExpression", "tFormalExpression"));
         expression.setTextContent("${" + condition.expression() + "}");
         split.setAttribute("default", ModelXml.id(branch.skipped()));
         layout.drawBranch(task, lane, branch, previousLane);
@@ -103,25 +116,33 @@ final class StepInsertion {
     /** The schema requires {@code outgoing} to come before the loop characteristics. */
     private void leave(Element source, Element flow) {
         flow.setAttribute("sourceRef", ModelXml.id(source));
-        Element loop = ModelXml.below(source, "multiInstanceLoopCharacteristics").stream().findFirst().orElse(null);
-        source.insertBefore(model.create(source.getNamespaceURI(), "outgoing"), loop).setTextContent(ModelXml.id(flow));
+        Element loop = ModelXml.below(source, "multiInstanceLoopCharacteristics").stream()
+                .findFirst()
+                .orElse(null);
+        source.insertBefore(model.create(source.getNamespaceURI(), "outgoing"), loop)
+                .setTextContent(ModelXml.id(flow));
     }
 
     /** The innermost lane that lists the node. */
     private Optional<Element> laneOf(Element node) {
-        return model.all("flowNodeRef").stream().filter(it -> it.getTextContent().strip().equals(ModelXml.id(node)))
-                .map(it -> (Element) it.getParentNode()).reduce((outer, inner) -> inner);
+        return model.all("flowNodeRef").stream()
+                .filter(it -> it.getTextContent().strip().equals(ModelXml.id(node)))
+                .map(it -> (Element) it.getParentNode())
+                .reduce((outer, inner) -> inner);
     }
 
     private Optional<Element> laneFor(Step step) {
         return Stream.concat(
-                        model.all("userTask").stream().filter(it -> Performers.of(it).equals(step.who())).flatMap(it -> laneOf(it).stream()),
+                        model.all("userTask").stream()
+                                .filter(it -> Performers.of(it).equals(step.who()))
+                                .flatMap(it -> laneOf(it).stream()),
                         model.where("lane", "name", step.lane().spanish()).stream())
                 .findFirst();
     }
 
     private Element addLane(Step step, Element above, StepLayout layout) {
-        Element lane = named(element("lane", "Lane_" + Identifiers.pascalCase(step.lane().spanish())), step.lane());
+        Element lane = named(
+                element("lane", "Lane_" + Identifiers.pascalCase(step.lane().spanish())), step.lane());
         above.getParentNode().insertBefore(lane, above.getNextSibling());
         layout.drawLane(lane, above);
         return lane;

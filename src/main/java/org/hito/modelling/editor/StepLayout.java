@@ -42,7 +42,8 @@ final class StepLayout {
         Rectangle upper = canvas.bounds(above);
         canvas.insertSpace(DiagramCanvas.Axis.Y, bottom(upper) - 1, ROW);
         canvas.drawShape(above, upper);
-        canvas.drawShape(lane, new Rectangle(upper.x, bottom(upper), upper.width, ROW)).setAttribute("isHorizontal", "true");
+        canvas.drawShape(lane, new Rectangle(upper.x, bottom(upper), upper.width, ROW))
+                .setAttribute("isHorizontal", "true");
     }
 
     void drawTask(Element task, Optional<Element> lane, Element entry) {
@@ -64,15 +65,19 @@ final class StepLayout {
         canvas.drawShape(task, box);
         drawGateway(branch.join(), join, main);
         canvas.drawEdge(branch.skipped(), List.of(new Point(split + half, main), new Point(join - half, main)));
-        canvas.drawEdge(branch.taken(), List.of(new Point(split, corner), new Point(split, row), new Point(box.x, row)));
-        canvas.drawEdge(branch.done(), List.of(new Point(box.x + box.width, row), new Point(join, row), new Point(join, corner)));
+        canvas.drawEdge(
+                branch.taken(), List.of(new Point(split, corner), new Point(split, row), new Point(box.x, row)));
+        canvas.drawEdge(
+                branch.done(),
+                List.of(new Point(box.x + box.width, row), new Point(join, row), new Point(join, corner)));
         canvas.drawLabel(branch.split(), new Point(split + half + GAP, main), !below);
         canvas.drawLabel(branch.taken(), new Point(split + half, row), !below);
         connect(branch.entry(), main);
     }
 
     private void drawGateway(Element gateway, int x, int y) {
-        canvas.drawShape(gateway, new Rectangle(x - GATEWAY / 2, y - GATEWAY / 2, GATEWAY, GATEWAY)).setAttribute("isMarkerVisible", "true");
+        canvas.drawShape(gateway, new Rectangle(x - GATEWAY / 2, y - GATEWAY / 2, GATEWAY, GATEWAY))
+                .setAttribute("isMarkerVisible", "true");
     }
 
     /** The centre of the nearest row that no shape or flow occupies. If there is none, the diagram gets a new row. */
@@ -82,7 +87,9 @@ final class StepLayout {
         Optional<Integer> free = Stream.concat(canvas.rows(), Stream.of(band.y + ROW / 2))
                 .filter(row -> row - TASK_HEIGHT / 2 > band.y && row + TASK_HEIGHT / 2 < bottom(band))
                 .filter(row -> row == main || Math.abs(row - main) > TASK_HEIGHT)
-                .filter(row -> canvas.isFree(new Rectangle(left, row - TASK_HEIGHT / 2 - CLEARANCE, width, TASK_HEIGHT + 2 * CLEARANCE), onward))
+                .filter(row -> canvas.isFree(
+                        new Rectangle(left, row - TASK_HEIGHT / 2 - CLEARANCE, width, TASK_HEIGHT + 2 * CLEARANCE),
+                        onward))
                 .min(Comparator.comparingInt(row -> Math.abs(row - main)));
         if (free.isEmpty()) {
             canvas.insertSpace(DiagramCanvas.Axis.Y, bottom(band) - 1, ROW);
@@ -92,7 +99,13 @@ final class StepLayout {
 
     /** Leads the entry into the new column, and the previous task's old flow from there back to its old route. */
     private void connect(Element entry, int row) {
-        canvas.drawEdge(entry, List.of(exit(), new Point(left - GAP / 2, exit().y), new Point(left - GAP / 2, row), new Point(left, row)));
+        canvas.drawEdge(
+                entry,
+                List.of(
+                        exit(),
+                        new Point(left - GAP / 2, exit().y),
+                        new Point(left - GAP / 2, row),
+                        new Point(left, row)));
         List<Point> old = canvas.waypoints(onward);
         Point start = old.get(0);
         Point next = old.get(1);

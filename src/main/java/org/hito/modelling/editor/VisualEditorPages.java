@@ -34,7 +34,14 @@ class VisualEditorPages {
     private static final String LABEL = "model-editor.library.";
 
     /** What the page's script needs. */
-    record Settings(String file, String content, String textPrefix, Map<String, String> english, Collection<String> protectedIds, boolean extensible, Map<String, String> labels) {}
+    record Settings(
+            String file,
+            String content,
+            String textPrefix,
+            Map<String, String> english,
+            Collection<String> protectedIds,
+            boolean extensible,
+            Map<String, String> labels) {}
 
     private final Drafts drafts;
     private final DraftTexts texts;
@@ -42,7 +49,12 @@ class VisualEditorPages {
     private final Performers performers;
     private final AnswerConditions conditions;
 
-    VisualEditorPages(Drafts drafts, DraftTexts texts, ModelReleases releases, Performers performers, AnswerConditions conditions) {
+    VisualEditorPages(
+            Drafts drafts,
+            DraftTexts texts,
+            ModelReleases releases,
+            Performers performers,
+            AnswerConditions conditions) {
         this.drafts = drafts;
         this.texts = texts;
         this.releases = releases;
@@ -55,13 +67,35 @@ class VisualEditorPages {
         ModelRelease release = drafts.editable(id);
         DraftFile file = drafts.file(release, name);
         describe(release, file, model);
-        Settings settings = new Settings(name, new String(file.content(), UTF_8), file.textPrefix(), texts.english(file), protectedIds(file), TaskAssignment.isExtensible(file.id()), labels(locale));
+        Settings settings = new Settings(
+                name,
+                new String(file.content(), UTF_8),
+                file.textPrefix(),
+                texts.english(file),
+                protectedIds(file),
+                TaskAssignment.isExtensible(file.id()),
+                labels(locale));
         model.addAttribute("settings", JsonMapper.shared().writeValueAsString(settings));
         if (file.type() == DraftFile.Type.PROCESS) {
             model.addAttribute("performers", performers.options(file, locale))
-                    .addAttribute("forms", files(file, it -> it.type() == DraftFile.Type.FORM && it.folder().equals(file.folder())))
-                    .addAttribute("tables", files(file, it -> it.type() == DraftFile.Type.TABLE && !it.shipped().exists()))
-                    .addAttribute("conditions", conditions.all(file).stream().filter(it -> !it.needsNumber()).map(it -> new FormOption(it.expression(), it.label())).toList());
+                    .addAttribute(
+                            "forms",
+                            files(
+                                    file,
+                                    it -> it.type() == DraftFile.Type.FORM
+                                            && it.folder().equals(file.folder())))
+                    .addAttribute(
+                            "tables",
+                            files(
+                                    file,
+                                    it -> it.type() == DraftFile.Type.TABLE
+                                            && !it.shipped().exists()))
+                    .addAttribute(
+                            "conditions",
+                            conditions.all(file).stream()
+                                    .filter(it -> !it.needsNumber())
+                                    .map(it -> new FormOption(it.expression(), it.label()))
+                                    .toList());
         }
         return "model-editor/editor";
     }
@@ -69,8 +103,13 @@ class VisualEditorPages {
     /** Answers with the draft's problems and the file's new version. */
     @PostMapping("/model-releases/{id}/edit")
     @NotACommand(value = NotACommand.Reason.UPLOAD, api = Drafts.API)
-    String save(@PathVariable String id, @RequestParam(name = "file", defaultValue = "") String name, @RequestParam(defaultValue = "") String version,
-            @RequestParam(defaultValue = "") String content, @RequestParam(defaultValue = "{}") String english, Model model) {
+    String save(
+            @PathVariable String id,
+            @RequestParam(name = "file", defaultValue = "") String name,
+            @RequestParam(defaultValue = "") String version,
+            @RequestParam(defaultValue = "") String content,
+            @RequestParam(defaultValue = "{}") String english,
+            Model model) {
         ModelRelease release = drafts.editable(id);
         DraftFile file = drafts.file(release, name);
         drafts.requireVersion(file, version);
@@ -82,12 +121,16 @@ class VisualEditorPages {
 
     private void describe(ModelRelease release, DraftFile file, Model model) {
         drafts.describe(release, file, model);
-        model.addAttribute("problems", releases.problems(release)).addAttribute("selectable", file.type() != DraftFile.Type.TABLE);
+        model.addAttribute("problems", releases.problems(release))
+                .addAttribute("selectable", file.type() != DraftFile.Type.TABLE);
     }
 
     private List<FormOption> files(DraftFile process, Predicate<DraftFile> wanted) {
-        return DraftFile.all(process.own()).stream().filter(wanted).map(it -> new FormOption(it.id(), texts.title(it)))
-                .sorted(Comparator.comparing(FormOption::label)).toList();
+        return DraftFile.all(process.own()).stream()
+                .filter(wanted)
+                .map(it -> new FormOption(it.id(), texts.title(it)))
+                .sorted(Comparator.comparing(FormOption::label))
+                .toList();
     }
 
     /** Hito's code names some process elements, and its reports read every question of a shipped form. */
@@ -95,19 +138,31 @@ class VisualEditorPages {
         if (file.type() == DraftFile.Type.FORM && file.shipped().exists()) {
             Map<String, ObjectNode> questions = file.json().questions();
             questions.keySet().retainAll(file.shipped().json().questions().keySet());
-            return questions.values().stream().map(it -> it.path("id").asString("")).toList();
+            return questions.values().stream()
+                    .map(it -> it.path("id").asString(""))
+                    .toList();
         }
-        return file.type() == DraftFile.Type.PROCESS ? ProtectedElements.of(file.name(), ShippedModels.files()) : List.of();
+        return file.type() == DraftFile.Type.PROCESS
+                ? ProtectedElements.of(file.name(), ShippedModels.files())
+                : List.of();
     }
 
     private static Map<String, String> labels(Locale locale) {
-        ResourceBundle bundle = ResourceBundle.getBundle("i18n/model-editor-library", locale, ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES));
-        return bundle.keySet().stream().collect(Collectors.toMap(it -> it.substring(LABEL.length()), bundle::getString));
+        ResourceBundle bundle = ResourceBundle.getBundle(
+                "i18n/model-editor-library",
+                locale,
+                ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES));
+        return bundle.keySet().stream()
+                .collect(Collectors.toMap(it -> it.substring(LABEL.length()), bundle::getString));
     }
 
     private static Map<String, String> parseTexts(String json) {
         try {
-            return JsonMapper.shared().readTree(json).propertyStream().collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().asString("")));
+            return JsonMapper.shared()
+                    .readTree(json)
+                    .propertyStream()
+                    .collect(Collectors.toMap(
+                            Map.Entry::getKey, it -> it.getValue().asString("")));
         } catch (JacksonException malformed) {
             throw new UnreadableFile();
         }

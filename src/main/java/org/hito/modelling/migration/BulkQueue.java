@@ -21,8 +21,17 @@ import tools.jackson.databind.json.JsonMapper;
 public class BulkQueue {
 
     /** An item that waits, with the settings of its run. */
-    record Job(UUID run, UUID initiative, BulkItem.State state, List<MigrationChange> changes, int failures, UUID target, UUID person,
-            String language, SkippedSteps skipped, String grounds) {}
+    record Job(
+            UUID run,
+            UUID initiative,
+            BulkItem.State state,
+            List<MigrationChange> changes,
+            int failures,
+            UUID target,
+            UUID person,
+            String language,
+            SkippedSteps skipped,
+            String grounds) {}
 
     private record ProgressOf(UUID source) {}
 
@@ -52,14 +61,18 @@ public class BulkQueue {
     /** Blocked initiatives first, then by name. */
     public PageOf<BulkItem> items(UUID source, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 3);
-        List<BulkItem> rows = jdbc.sql("SELECT i.initiative, n.name, i.state, i.changes" + FROM
-                        + """
+        List<BulkItem> rows = jdbc.sql(
+                        "SELECT i.initiative, n.name, i.state, i.changes" + FROM
+                                + """
                         JOIN initiative_view n ON n.id = i.initiative
                         WHERE r.source = ? AND (i.state <> 'BLOCKED', n.name, n.id::text) > (? <> 'BLOCKED', ?, ?)
                         ORDER BY i.state <> 'BLOCKED', n.name, n.id::text LIMIT ?
                         """)
                 .param(source)
-                .params(cursor == null ? List.of("BLOCKED", "", "") : List.of(cursor.part(0), cursor.part(1), cursor.part(2)))
+                .params(
+                        cursor == null
+                                ? List.of("BLOCKED", "", "")
+                                : List.of(cursor.part(0), cursor.part(1), cursor.part(2)))
                 .param(limit + 1)
                 .query(Rows.of(BulkItem.class))
                 .list();
@@ -68,11 +81,14 @@ public class BulkQueue {
 
     void queueRehearsals(UUID source, UUID target, Set<UUID> initiatives, UUID person, Locale language) {
         UUID run = UUID.randomUUID();
-        jdbc.sql("DELETE FROM modelling_bulk_run WHERE source = ?").param(source).update();
+        jdbc.sql("DELETE FROM modelling_bulk_run WHERE source = ?")
+                .param(source)
+                .update();
         jdbc.sql("INSERT INTO modelling_bulk_run (id, source, target, person, language) VALUES (?, ?, ?, ?, ?)")
                 .params(run, source, target, person, language.toLanguageTag())
                 .update();
-        jdbc.sql("INSERT INTO modelling_bulk_item (run, initiative) SELECT ?, id FROM initiative_view WHERE id = ANY (?)")
+        jdbc.sql(
+                        "INSERT INTO modelling_bulk_item (run, initiative) SELECT ?, id FROM initiative_view WHERE id = ANY (?)")
                 .params(run, initiatives.toArray(UUID[]::new))
                 .update();
     }
@@ -89,15 +105,22 @@ public class BulkQueue {
     }
 
     Optional<Job> next() {
-        return jdbc.sql("SELECT *" + FROM + "WHERE i.state IN ('PENDING', 'QUEUED') ORDER BY i.failures, i.initiative LIMIT 1")
+        return jdbc.sql("SELECT *" + FROM
+                        + "WHERE i.state IN ('PENDING', 'QUEUED') ORDER BY i.failures, i.initiative LIMIT 1")
                 .query(Rows.of(Job.class))
                 .optional();
     }
 
     /** False if another instance of Hito has finished the job. */
     boolean finish(Job job, BulkItem.State state, List<MigrationChange> changes) {
-        return jdbc.sql("UPDATE modelling_bulk_item SET state = ?, changes = ? WHERE run = ? AND initiative = ? AND state = ?")
-                        .params(state.name(), json.writeValueAsString(changes), job.run, job.initiative, job.state.name())
+        return jdbc.sql(
+                                "UPDATE modelling_bulk_item SET state = ?, changes = ? WHERE run = ? AND initiative = ? AND state = ?")
+                        .params(
+                                state.name(),
+                                json.writeValueAsString(changes),
+                                job.run,
+                                job.initiative,
+                                job.state.name())
                         .update()
                 == 1;
     }

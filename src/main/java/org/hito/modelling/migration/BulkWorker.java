@@ -42,7 +42,9 @@ class BulkWorker {
     private void attempt(BulkQueue.Job job) {
         LocaleContextHolder.setLocale(Locale.forLanguageTag(job.language()));
         try {
-            actor.as(Actor.person(job.person()), () -> job.state() == BulkItem.State.PENDING ? rehearse(job) : migrate(job));
+            actor.as(
+                    Actor.person(job.person()),
+                    () -> job.state() == BulkItem.State.PENDING ? rehearse(job) : migrate(job));
         } catch (ProblemException obstacle) {
             block(job, obstacle);
         } catch (RuntimeException failure) {
@@ -66,7 +68,12 @@ class BulkWorker {
         return Objects.requireNonNull(transaction.execute(status -> {
             boolean claimed = queue.finish(job, BulkItem.State.MIGRATED, job.changes());
             if (claimed) {
-                migrations.migrate(job.initiative(), job.target(), job.skipped(), job.grounds(), MigrationReport.of(job.changes()).fingerprint());
+                migrations.migrate(
+                        job.initiative(),
+                        job.target(),
+                        job.skipped(),
+                        job.grounds(),
+                        MigrationReport.of(job.changes()).fingerprint());
             }
             return claimed;
         }));

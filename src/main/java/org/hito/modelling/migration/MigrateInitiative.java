@@ -15,14 +15,19 @@ import org.jspecify.annotations.Nullable;
         page = "/initiatives/{id}/migration",
         notice = "migration.done",
         errors = CommandRoute.Errors.ALL)
-public class MigrateInitiative implements InputCommand<MigrationSubject, MigrateInitiative.MigrationRequest, MigrationReport> {
+public class MigrateInitiative
+        implements InputCommand<MigrationSubject, MigrateInitiative.MigrationRequest, MigrationReport> {
 
     /**
      * @param release the id of the active release
      * @param skipped CATCH_UP or WAIVE
      * @param fingerprint optional, from the rehearsal
      */
-    public record MigrationRequest(@Nullable String release, @Nullable String grounds, @Nullable String skipped, @Nullable String fingerprint) {}
+    public record MigrationRequest(
+            @Nullable String release,
+            @Nullable String grounds,
+            @Nullable String skipped,
+            @Nullable String fingerprint) {}
 
     private final Migrations migrations;
 

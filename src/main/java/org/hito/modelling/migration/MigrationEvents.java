@@ -19,7 +19,9 @@ class MigrationEvents implements RecordDeclaration {
     static final String BULK_STARTED = "model.migration-started";
 
     static TrailEntry entry(AuditStream stream, String event, ModelRelease release) {
-        return TrailEntry.of(stream, event).with("release", release.id().toString()).with("number", release.number());
+        return TrailEntry.of(stream, event)
+                .with("release", release.id().toString())
+                .with("number", release.number());
     }
 
     @Override

@@ -21,6 +21,8 @@ public record MigrationReport(boolean possible, List<MigrationChange> changes, S
     }
 
     public long skippedSteps() {
-        return changes.stream().filter(it -> it.kind() == MigrationChange.Kind.STEP_SKIPPED).count();
+        return changes.stream()
+                .filter(it -> it.kind() == MigrationChange.Kind.STEP_SKIPPED)
+                .count();
     }
 }

@@ -39,8 +39,13 @@ public record MigrationSubject(UUID id, String name, InitiativeAccess.Sight sigh
             if (sight == InitiativeAccess.Sight.NONE) {
                 throw new NotFound(NOT_FOUND);
             }
-            return new MigrationSubject(initiative.id(), initiative.name(), sight,
-                    people.current().has(Role.ADMINISTRATOR) ? Permission.granted() : access.permission(initiative, TeamRole.DIRECTOR));
+            return new MigrationSubject(
+                    initiative.id(),
+                    initiative.name(),
+                    sight,
+                    people.current().has(Role.ADMINISTRATOR)
+                            ? Permission.granted()
+                            : access.permission(initiative, TeamRole.DIRECTOR));
         }
 
         @Override

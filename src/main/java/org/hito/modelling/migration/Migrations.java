@@ -5,11 +5,9 @@ import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
-import org.hito.command.InputCheck;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseStatus;
-import org.hito.platform.Ids;
 import org.hito.platform.ProblemException;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.engine.Deployments;
@@ -38,7 +36,13 @@ class Migrations {
     private final TransactionTemplate transaction;
     private final MessageSource messages;
 
-    Migrations(InitiativeMigrator migrator, ModelReleases releases, Deployments deployments, Trail trail, TransactionTemplate transaction, MessageSource messages) {
+    Migrations(
+            InitiativeMigrator migrator,
+            ModelReleases releases,
+            Deployments deployments,
+            Trail trail,
+            TransactionTemplate transaction,
+            MessageSource messages) {
         this.migrator = migrator;
         this.releases = releases;
         this.deployments = deployments;
@@ -46,8 +50,6 @@ class Migrations {
         this.transaction = transaction;
         this.messages = messages;
     }
-
-    
 
     /** Runs the migration and rolls it back. */
     @Transactional(propagation = Propagation.NEVER)
@@ -61,14 +63,15 @@ class Migrations {
                 return blocked(obstacle);
             }
         }));
-        transaction.executeWithoutResult(status -> trail.record(
-                MigrationEvents.entry(AuditStream.initiative(initiative), MigrationEvents.REHEARSED, releases.get(release))));
+        transaction.executeWithoutResult(status -> trail.record(MigrationEvents.entry(
+                AuditStream.initiative(initiative), MigrationEvents.REHEARSED, releases.get(release))));
         return report;
     }
 
     /** @param fingerprint of the rehearsal that the result must match, or null */
     @Transactional(propagation = Propagation.MANDATORY)
-    MigrationReport migrate(UUID initiative, UUID release, SkippedSteps skipped, String grounds, @Nullable String fingerprint) {
+    MigrationReport migrate(
+            UUID initiative, UUID release, SkippedSteps skipped, String grounds, @Nullable String fingerprint) {
         ModelRelease target = lockActive(release);
         MigrationReport report = MigrationReport.of(migrator.migrate(initiative, skipped, grounds));
         if (report.changes().isEmpty()) {

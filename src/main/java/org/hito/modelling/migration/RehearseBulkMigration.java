@@ -51,8 +51,14 @@ public class RehearseBulkMigration implements ButtonCommand<ModelRelease, BulkPr
     @Override
     public BulkProgress execute(ModelRelease source) {
         Set<UUID> initiatives = outdated.initiativesOn(source);
-        queue.queueRehearsals(source.id(), releases.active().id(), initiatives, people.current().id(), LocaleContextHolder.getLocale());
-        trail.record(MigrationEvents.entry(AuditStream.SYSTEM, MigrationEvents.BULK_REHEARSED, source).with("count", initiatives.size()));
+        queue.queueRehearsals(
+                source.id(),
+                releases.active().id(),
+                initiatives,
+                people.current().id(),
+                LocaleContextHolder.getLocale());
+        trail.record(MigrationEvents.entry(AuditStream.SYSTEM, MigrationEvents.BULK_REHEARSED, source)
+                .with("count", initiatives.size()));
         return queue.progress(source.id());
     }
 }

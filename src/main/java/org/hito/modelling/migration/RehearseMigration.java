@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
         page = "/initiatives/{id}/migration/rehearsal",
         customPage = true,
         transactional = false)
-public class RehearseMigration implements InputCommand<MigrationSubject, RehearseMigration.RehearsalRequest, MigrationReport> {
+public class RehearseMigration
+        implements InputCommand<MigrationSubject, RehearseMigration.RehearsalRequest, MigrationReport> {
 
     /** @param release the id of the active release */
     public record RehearsalRequest(@Nullable String release) {}

@@ -23,7 +23,8 @@ import org.springframework.http.HttpStatus;
         back = "/model-releases/{id}/migration",
         status = HttpStatus.ACCEPTED,
         errors = CommandRoute.Errors.ALL)
-public class StartBulkMigration implements InputCommand<ModelRelease, StartBulkMigration.BulkMigrationRequest, BulkProgress> {
+public class StartBulkMigration
+        implements InputCommand<ModelRelease, StartBulkMigration.BulkMigrationRequest, BulkProgress> {
 
     /** @param skipped CATCH_UP or WAIVE */
     public record BulkMigrationRequest(@Nullable String grounds, @Nullable String skipped) {}
@@ -56,11 +57,18 @@ public class StartBulkMigration implements InputCommand<ModelRelease, StartBulkM
         String grounds = check.grounds(input.grounds());
         SkippedSteps skipped = check.choice("skipped", input.skipped(), SkippedSteps.values());
         check.validate();
-        int count = queue.queueMigrations(source.id(), releases.active().id(), skipped, grounds, people.current().id());
+        int count = queue.queueMigrations(
+                source.id(),
+                releases.active().id(),
+                skipped,
+                grounds,
+                people.current().id());
         if (count == 0) {
             throw StateMoved.slip("problem.migration.not-active");
         }
-        trail.record(MigrationEvents.entry(AuditStream.SYSTEM, MigrationEvents.BULK_STARTED, source).with("count", count).with("grounds", grounds));
+        trail.record(MigrationEvents.entry(AuditStream.SYSTEM, MigrationEvents.BULK_STARTED, source)
+                .with("count", count)
+                .with("grounds", grounds));
         return queue.progress(source.id());
     }
 }

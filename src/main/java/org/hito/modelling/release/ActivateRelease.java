@@ -29,7 +29,13 @@ public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease
     private final Clock clock;
     private final CouncilNotices notices;
 
-    ActivateRelease(ModelReleases releases, ModelDeployment deployment, ApprovalSetting approval, People people, Clock clock, CouncilNotices notices) {
+    ActivateRelease(
+            ModelReleases releases,
+            ModelDeployment deployment,
+            ApprovalSetting approval,
+            People people,
+            Clock clock,
+            CouncilNotices notices) {
         this.releases = releases;
         this.deployment = deployment;
         this.approval = approval;
@@ -58,7 +64,9 @@ public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease
         if (!ReleaseFiles.hash(files).equals(release.hash())) {
             throw new StateMoved("problem.model-release-altered");
         }
-        String event = release.status() == ReleaseStatus.DRAFT ? ReleaseRecords.ACTIVATED_WITHOUT_VOTE : ReleaseStatus.ACTIVE.event();
+        String event = release.status() == ReleaseStatus.DRAFT
+                ? ReleaseRecords.ACTIVATED_WITHOUT_VOTE
+                : ReleaseStatus.ACTIVE.event();
         ModelRelease active = releases.markActive(release, clock.instant(), event);
         deployment.activate(files);
         if (release.status() != ReleaseStatus.APPROVED) {

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.hito.council.body.Bodies;
-import org.hito.council.body.BodyKind;
 import org.hito.identity.community.SettingChanged;
 import org.hito.workflow.task.Notices;
 import org.springframework.context.event.EventListener;

@@ -34,7 +34,8 @@ class DeploymentRecorder {
             if (!known.contains(deployment.id())) {
                 ModelRelease release = releaseOf(deployment);
                 table.addDeployment(deployment.id(), release.id());
-                trail.record(ReleaseRecords.entry(ReleaseRecords.DEPLOYED, release).with("deployment", deployment.id()));
+                trail.record(
+                        ReleaseRecords.entry(ReleaseRecords.DEPLOYED, release).with("deployment", deployment.id()));
             }
         }
     }
@@ -42,9 +43,11 @@ class DeploymentRecorder {
     private ModelRelease releaseOf(Deployments.Deployed deployment) {
         SortedMap<String, byte[]> files = deployments.ownFiles(deployment.id());
         String hash = ReleaseFiles.hash(files);
-        return table.active().filter(it -> it.hash().equals(hash)).orElseGet(() -> releases.markActive(
-                table.superseded(hash).orElseGet(() -> table.addDraft("", null, files)),
-                deployment.at(),
-                ReleaseRecords.ACTIVATED_AT_START));
+        return table.active()
+                .filter(it -> it.hash().equals(hash))
+                .orElseGet(() -> releases.markActive(
+                        table.superseded(hash).orElseGet(() -> table.addDraft("", null, files)),
+                        deployment.at(),
+                        ReleaseRecords.ACTIVATED_AT_START));
     }
 }

@@ -42,7 +42,9 @@ public class DraftRelease implements InputCommand<ModelRelease, DraftRelease.New
     @Override
     public ModelRelease execute(ModelRelease source, NewReleaseDraft input, InputCheck check) {
         ModelRelease active = releases.active();
-        Map<String, byte[]> files = releases.merge(source, active).map(ReleaseMerge::merged).orElseGet(() -> releases.ownFiles(source.id()));
+        Map<String, byte[]> files = releases.merge(source, active)
+                .map(ReleaseMerge::merged)
+                .orElseGet(() -> releases.ownFiles(source.id()));
         return releases.draft(Objects.requireNonNullElse(input.description(), ""), active.id(), files);
     }
 

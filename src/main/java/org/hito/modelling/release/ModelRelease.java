@@ -1,12 +1,12 @@
 package org.hito.modelling.release;
 
-import org.hito.workflow.region.ModelFault;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.hito.workflow.region.ModelFault;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +20,15 @@ import org.jspecify.annotations.Nullable;
  * @param activatedAt the time of its latest activation
  */
 public record ModelRelease(
-        UUID id, int number, String description, ReleaseStatus status, String hash, int revision,
-        @Nullable UUID base, @Nullable UUID item, @Nullable Instant activatedAt) {
+        UUID id,
+        int number,
+        String description,
+        ReleaseStatus status,
+        String hash,
+        int revision,
+        @Nullable UUID base,
+        @Nullable UUID item,
+        @Nullable Instant activatedAt) {
 
     /** Whether it has no files of its own. */
     public boolean isStandard() {
@@ -53,12 +60,22 @@ public record ModelRelease(
 
     ModelRelease submitted(UUID councilItem) {
         mayBecome(ReleaseStatus.SUBMITTED).require();
-        return new ModelRelease(id, number, description, ReleaseStatus.SUBMITTED, hash, revision, base, councilItem, activatedAt);
+        return new ModelRelease(
+                id, number, description, ReleaseStatus.SUBMITTED, hash, revision, base, councilItem, activatedAt);
     }
 
     ModelRelease activated(Instant at) {
         mayBecome(ReleaseStatus.ACTIVE).require();
-        return new ModelRelease(id, number, description, ReleaseStatus.ACTIVE, hash, revision, base, item, at.truncatedTo(ChronoUnit.MILLIS));
+        return new ModelRelease(
+                id,
+                number,
+                description,
+                ReleaseStatus.ACTIVE,
+                hash,
+                revision,
+                base,
+                item,
+                at.truncatedTo(ChronoUnit.MILLIS));
     }
 
     ModelRelease edited(String newHash) {

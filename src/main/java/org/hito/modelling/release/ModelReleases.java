@@ -1,8 +1,7 @@
 package org.hito.modelling.release;
 
-import org.hito.platform.BadInput;
-import java.util.ArrayList;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +14,7 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.identity.Role;
+import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
@@ -80,7 +80,10 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
     }
 
     private static Permission isDraft(ModelRelease release) {
-        return Permission.granted().unless(release.status() != ReleaseStatus.DRAFT, () -> new StateMoved("problem.model-release-not-draft"));
+        return Permission.granted()
+                .unless(
+                        release.status() != ReleaseStatus.DRAFT,
+                        () -> new StateMoved("problem.model-release-not-draft"));
     }
 
     @Override
@@ -124,7 +127,9 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
     /** The ids of the engine's deployments of a release. */
     public List<String> deployments(UUID release) {
         return ReadOnce.read(new ReleasesByDeployment(), table::releasesByDeployment).entrySet().stream()
-                .filter(it -> it.getValue().equals(release)).map(Map.Entry::getKey).toList();
+                .filter(it -> it.getValue().equals(release))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** A new map of the chamber's own files. */
@@ -158,7 +163,10 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
 
     /** Denied while a problem blocks the release. */
     public Permission withoutProblems(ModelRelease release) {
-        return Permission.granted().unless(problems(release).stream().anyMatch(release::isBlockedBy), () -> new StateMoved("problem.model-release-problems"));
+        return Permission.granted()
+                .unless(
+                        problems(release).stream().anyMatch(release::isBlockedBy),
+                        () -> new StateMoved("problem.model-release-problems"));
     }
 
     /** @param base the release that was active when the caller put the files together */
@@ -183,7 +191,9 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
     @Transactional
     public ModelRelease save(UUID id, int expectedRevision, Map<String, byte[]> changed, Set<String> removed) {
         ModelRelease draft = lock(id);
-        isDraft(draft).unless(draft.revision() != expectedRevision, () -> StateMoved.slip("problem.model-release-changed")).require();
+        isDraft(draft)
+                .unless(draft.revision() != expectedRevision, () -> StateMoved.slip("problem.model-release-changed"))
+                .require();
         SortedMap<String, byte[]> before = table.files(id);
         SortedMap<String, byte[]> files = new TreeMap<>(before);
         files.keySet().removeAll(removed);
@@ -197,7 +207,8 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
         ModelRelease edited = draft.edited(ReleaseFiles.hash(after));
         table.replaceFiles(id, names, after);
         table.update(edited);
-        trail.record(ReleaseRecords.entry(ReleaseRecords.EDITED, edited).with("changedFiles", String.join(", ", names)));
+        trail.record(
+                ReleaseRecords.entry(ReleaseRecords.EDITED, edited).with("changedFiles", String.join(", ", names)));
         return edited;
     }
 
@@ -214,7 +225,8 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
 
     /** Supersedes the active release. The caller holds the lock and deploys the files. */
     ModelRelease markActive(ModelRelease release, Instant at, String event) {
-        table.active().ifPresent(it -> store(it.withStatus(ReleaseStatus.SUPERSEDED), ReleaseStatus.SUPERSEDED.event()));
+        table.active()
+                .ifPresent(it -> store(it.withStatus(ReleaseStatus.SUPERSEDED), ReleaseStatus.SUPERSEDED.event()));
         return store(release.activated(at), event);
     }
 

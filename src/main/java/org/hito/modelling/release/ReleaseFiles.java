@@ -46,8 +46,9 @@ public final class ReleaseFiles {
     static SortedMap<String, byte[]> withoutShipped(Map<String, byte[]> files, Map<String, byte[]> ownBefore) {
         SortedMap<String, byte[]> shipped = ShippedModels.files();
         SortedMap<String, byte[]> own = new TreeMap<>(files);
-        own.entrySet().removeIf(it -> Arrays.equals(it.getValue(), shipped.get(it.getKey()))
-                && !Arrays.equals(it.getValue(), ownBefore.get(it.getKey())));
+        own.entrySet()
+                .removeIf(it -> Arrays.equals(it.getValue(), shipped.get(it.getKey()))
+                        && !Arrays.equals(it.getValue(), ownBefore.get(it.getKey())));
         return own;
     }
 

@@ -28,18 +28,22 @@ record ReleaseMerge(Map<String, byte[]> base, Map<String, byte[]> draft, Map<Str
     List<ModelFault> problems(int activeNumber) {
         Set<String> undone = ReleaseFiles.differing(base, active);
         undone.retainAll(ReleaseFiles.differing(draft, active));
-        return undone.stream().map(name -> ModelFault.error(name, "", conflicts(name) ? "conflict" : "outdated", activeNumber)).toList();
+        return undone.stream()
+                .map(name -> ModelFault.error(name, "", conflicts(name) ? "conflict" : "outdated", activeNumber))
+                .toList();
     }
 
     /** The active files with the draft's changes. The draft wins a conflict, as its problem has announced. */
     Map<String, byte[]> merged() {
         Map<String, byte[]> merged = apply(base, draft, active);
-        RegionFolder.ENGLISH.stream().filter(this::changedInBoth).forEach(name -> mergedTexts(name).ifPresent(it -> merged.put(name, it)));
+        RegionFolder.ENGLISH.stream().filter(this::changedInBoth).forEach(name -> mergedTexts(name)
+                .ifPresent(it -> merged.put(name, it)));
         return merged;
     }
 
     private boolean conflicts(String name) {
-        return changedInBoth(name) && !(RegionFolder.ENGLISH.contains(name) && mergedTexts(name).isPresent());
+        return changedInBoth(name)
+                && !(RegionFolder.ENGLISH.contains(name) && mergedTexts(name).isPresent());
     }
 
     private boolean changedInBoth(String name) {
@@ -53,7 +57,11 @@ record ReleaseMerge(Map<String, byte[]> base, Map<String, byte[]> draft, Map<Str
             merged.putAll(apply(texts(base, name), texts(draft, name), texts(active, name)));
             StringWriter written = new StringWriter();
             merged.store(written, null);
-            String lines = written.toString().lines().filter(it -> !it.startsWith("#")).sorted().collect(Collectors.joining("\n", "", "\n"));
+            String lines = written.toString()
+                    .lines()
+                    .filter(it -> !it.startsWith("#"))
+                    .sorted()
+                    .collect(Collectors.joining("\n", "", "\n"));
             return Optional.of(lines.getBytes(StandardCharsets.UTF_8));
         } catch (IOException | IllegalArgumentException malformed) {
             return Optional.empty();

@@ -82,11 +82,36 @@ class ReleaseRecords implements RecordDeclaration {
 
     private List<Comparison> comparisons() {
         List<String> fields = List.of(
-                "number", "description", "releaseStatus", "sha256", "releaseRevision", "baseRelease", "releaseItem", "activatedAt");
+                "number",
+                "description",
+                "releaseStatus",
+                "sha256",
+                "releaseRevision",
+                "baseRelease",
+                "releaseItem",
+                "activatedAt");
         return List.of(
-                new Comparison(NAME, EVENTS, List.of(RELEASE), fields, Match.LAST, rows.of(PAGE, RELEASE, ROWS), Comparison.Reading::unlessErased),
-                new Comparison(NAME, EVENTS, List.of(RELEASE), List.of("sha256"), Match.COPY, rows.of(PAGE, RELEASE, FILE_HASHES)),
-                new Comparison(NAME, Set.of(DEPLOYED), List.of(RELEASE, "deployment"), List.of("deployment"), Match.EACH,
+                new Comparison(
+                        NAME,
+                        EVENTS,
+                        List.of(RELEASE),
+                        fields,
+                        Match.LAST,
+                        rows.of(PAGE, RELEASE, ROWS),
+                        Comparison.Reading::unlessErased),
+                new Comparison(
+                        NAME,
+                        EVENTS,
+                        List.of(RELEASE),
+                        List.of("sha256"),
+                        Match.COPY,
+                        rows.of(PAGE, RELEASE, FILE_HASHES)),
+                new Comparison(
+                        NAME,
+                        Set.of(DEPLOYED),
+                        List.of(RELEASE, "deployment"),
+                        List.of("deployment"),
+                        Match.EACH,
                         rows.of(PAGE, RELEASE, "SELECT release, deployment FROM modelling_deployment")));
     }
 }

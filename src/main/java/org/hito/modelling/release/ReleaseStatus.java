@@ -28,10 +28,11 @@ public enum ReleaseStatus {
 
     /** The audit event that gives a release this status. */
     String event() {
-        return "model.release-" + switch (this) {
-            case DRAFT -> "drafted";
-            case ACTIVE -> "activated";
-            default -> name().toLowerCase(Locale.ROOT);
-        };
+        return "model.release-"
+                + switch (this) {
+                    case DRAFT -> "drafted";
+                    case ACTIVE -> "activated";
+                    default -> name().toLowerCase(Locale.ROOT);
+                };
     }
 }

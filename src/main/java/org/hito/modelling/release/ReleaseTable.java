@@ -49,11 +49,15 @@ class ReleaseTable {
 
     private Optional<ModelRelease> newest(String condition, Object... values) {
         return jdbc.sql("SELECT * FROM modelling_release WHERE " + condition + " ORDER BY number DESC LIMIT 1")
-                .params(values).query(ROW).optional();
+                .params(values)
+                .query(ROW)
+                .optional();
     }
 
     List<ModelRelease> all() {
-        return jdbc.sql("SELECT * FROM modelling_release ORDER BY number DESC").query(ROW).list();
+        return jdbc.sql("SELECT * FROM modelling_release ORDER BY number DESC")
+                .query(ROW)
+                .list();
     }
 
     /** The caller holds the deployment lock, so the next number is free. */
@@ -63,13 +67,17 @@ class ReleaseTable {
                         INSERT INTO modelling_release (id, number, description, status, hash, revision, base)
                         VALUES (?, (SELECT coalesce(max(number), 0) + 1 FROM modelling_release), ?, 'DRAFT', ?, 1, ?) RETURNING *
                         """)
-                .params(UUID.randomUUID(), description, ReleaseFiles.hash(files)).param(base).query(ROW).single();
+                .params(UUID.randomUUID(), description, ReleaseFiles.hash(files))
+                .param(base)
+                .query(ROW)
+                .single();
         replaceFiles(draft.id(), files.keySet(), files);
         return draft;
     }
 
     void update(ModelRelease it) {
-        jdbc.sql("UPDATE modelling_release SET status = ?, hash = ?, revision = ?, item = ?, activated_at = ? WHERE id = ?")
+        jdbc.sql(
+                        "UPDATE modelling_release SET status = ?, hash = ?, revision = ?, item = ?, activated_at = ? WHERE id = ?")
                 .params(it.status().name(), it.hash(), it.revision())
                 .param(it.item())
                 .param(it.activatedAt() == null ? null : Timestamp.from(it.activatedAt()))
@@ -79,19 +87,27 @@ class ReleaseTable {
 
     SortedMap<String, byte[]> files(UUID release) {
         SortedMap<String, byte[]> files = new TreeMap<>();
-        jdbc.sql("SELECT name, content FROM modelling_file WHERE release = ?").param(release).query(row -> {
-            files.put(row.getString(1), row.getBytes(2));
-        });
+        jdbc.sql("SELECT name, content FROM modelling_file WHERE release = ?")
+                .param(release)
+                .query(row -> {
+                    files.put(row.getString(1), row.getBytes(2));
+                });
         return files;
     }
 
     /** Stores the files with these names, and deletes those that the map lacks. */
     void replaceFiles(UUID release, Set<String> names, Map<String, byte[]> files) {
         jdbc.sql("DELETE FROM modelling_file WHERE release = ? AND name = ANY (?)")
-                .param(release).param(names.toArray(String[]::new)).update();
+                .param(release)
+                .param(names.toArray(String[]::new))
+                .update();
         String[] stored = names.stream().filter(files::containsKey).toArray(String[]::new);
-        jdbc.sql("INSERT INTO modelling_file (release, name, content) SELECT ?, * FROM unnest(CAST(? AS text[]), CAST(? AS bytea[]))")
-                .param(release).param(stored).param(Stream.of(stored).map(files::get).toArray(byte[][]::new)).update();
+        jdbc.sql(
+                        "INSERT INTO modelling_file (release, name, content) SELECT ?, * FROM unnest(CAST(? AS text[]), CAST(? AS bytea[]))")
+                .param(release)
+                .param(stored)
+                .param(Stream.of(stored).map(files::get).toArray(byte[][]::new))
+                .update();
     }
 
     Map<String, UUID> releasesByDeployment() {
@@ -103,6 +119,8 @@ class ReleaseTable {
     }
 
     void addDeployment(String deployment, UUID release) {
-        jdbc.sql("INSERT INTO modelling_deployment (deployment, release) VALUES (?, ?)").params(deployment, release).update();
+        jdbc.sql("INSERT INTO modelling_deployment (deployment, release) VALUES (?, ?)")
+                .params(deployment, release)
+                .update();
     }
 }

@@ -39,9 +39,11 @@ public class ReleaseUploads {
         return releases.draft(description, active, files);
     }
 
-    public ModelRelease addTo(ModelRelease draft, int revision, List<MultipartFile> sent, String module) throws IOException {
+    public ModelRelease addTo(ModelRelease draft, int revision, List<MultipartFile> sent, String module)
+            throws IOException {
         releases.mayEdit(draft).require();
-        return releases.save(draft.id(), revision, read(sent, draft.id(), module).files(), Set.of());
+        return releases.save(
+                draft.id(), revision, read(sent, draft.id(), module).files(), Set.of());
     }
 
     private UploadedFiles read(List<MultipartFile> sent, UUID release, String module) throws IOException {

@@ -1,7 +1,5 @@
 package org.hito.modelling.release;
 
-import org.hito.workflow.region.ModelFiles;
-import org.hito.workflow.engine.Deployments;
 import java.text.Collator;
 import java.util.Comparator;
 import java.util.List;
@@ -13,9 +11,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
+import org.hito.workflow.engine.Deployments;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.migration.RunningInstances;
 import org.hito.workflow.migration.RunningInstances.Usage;
+import org.hito.workflow.region.ModelFiles;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -40,7 +40,8 @@ public class ReleaseUsage {
     private final JdbcClient jdbc;
     private final Deployments engine;
 
-    ReleaseUsage(RunningInstances instances, ModelReleases releases, Models models, JdbcClient jdbc, Deployments engine) {
+    ReleaseUsage(
+            RunningInstances instances, ModelReleases releases, Models models, JdbcClient jdbc, Deployments engine) {
         this.instances = instances;
         this.releases = releases;
         this.models = models;
@@ -63,8 +64,13 @@ public class ReleaseUsage {
     /** The releases with work that can be migrated. After an upgrade, these include the active one. */
     public List<ModelRelease> withOutdatedWork() {
         String latest = engine.latest().orElseThrow().id();
-        Set<String> outdated = usage().stream().map(Usage::deployment).filter(it -> !it.equals(latest)).collect(Collectors.toSet());
-        return releases.all().stream().filter(it -> releases.deployments(it.id()).stream().anyMatch(outdated::contains)).toList();
+        Set<String> outdated = usage().stream()
+                .map(Usage::deployment)
+                .filter(it -> !it.equals(latest))
+                .collect(Collectors.toSet());
+        return releases.all().stream()
+                .filter(it -> releases.deployments(it.id()).stream().anyMatch(outdated::contains))
+                .toList();
     }
 
     /** The processes of the active release, sorted by name. */
@@ -80,10 +86,16 @@ public class ReleaseUsage {
 
     private Optional<ActiveModel> activeModel(String file, boolean own, Locale locale) {
         String process = ModelFiles.id(file);
-        return models.latestId(process).map(latest -> new ActiveModel(
-                models.name(process, locale), file, own, models.version(latest),
-                matching(it -> it.definition().equals(latest)).size(),
-                matching(it -> it.process().equals(process) && !it.definition().equals(latest)).size()));
+        return models.latestId(process)
+                .map(latest -> new ActiveModel(
+                        models.name(process, locale),
+                        file,
+                        own,
+                        models.version(latest),
+                        matching(it -> it.definition().equals(latest)).size(),
+                        matching(it -> it.process().equals(process)
+                                        && !it.definition().equals(latest))
+                                .size()));
     }
 
     private Set<UUID> initiativesOn(ModelRelease release) {
@@ -93,7 +105,9 @@ public class ReleaseUsage {
 
     private Set<UUID> matching(Predicate<Usage> condition) {
         return usage().stream()
-                .filter(condition).flatMap(it -> it.initiatives().stream()).collect(Collectors.toSet());
+                .filter(condition)
+                .flatMap(it -> it.initiatives().stream())
+                .collect(Collectors.toSet());
     }
 
     private List<Usage> usage() {

@@ -43,6 +43,7 @@ public class RemoveReleaseFile implements InputCommand<ModelRelease, RemoveRelea
             check.add(FieldError.of("name", "option"));
         }
         check.validate();
-        return releases.save(draft.id(), Objects.requireNonNullElse(input.revision(), draft.revision()), Map.of(), Set.of(name));
+        return releases.save(
+                draft.id(), Objects.requireNonNullElse(input.revision(), draft.revision()), Map.of(), Set.of(name));
     }
 }

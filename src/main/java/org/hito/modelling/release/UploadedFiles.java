@@ -1,6 +1,5 @@
 package org.hito.modelling.release;
 
-import org.hito.workflow.region.ModelFiles;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
@@ -10,10 +9,9 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.platform.BadInput;
+import org.hito.workflow.region.ModelFiles;
 import org.hito.workflow.region.RegionFolder;
 import org.springframework.util.StringUtils;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Collects uploaded archives and single files under the names that they have in a release. */
 final class UploadedFiles {
@@ -21,7 +19,8 @@ final class UploadedFiles {
     /** The layout of {@code hito.models-dir}, inside any wrapping folders. */
     private static final Pattern LAID_OUT = Pattern.compile("(?i)(?:.*/)?((?:bpmn|forms)/[^/]+/)[^/]+");
 
-    private static final Pattern MODEL_ID = Pattern.compile("<(?:\\w{1,20}:)?(?:process|decision)\\b[^<>]*?\\sid=\"([\\w-]+)\"");
+    private static final Pattern MODEL_ID =
+            Pattern.compile("<(?:\\w{1,20}:)?(?:process|decision)\\b[^<>]*?\\sid=\"([\\w-]+)\"");
 
     private final SortedMap<String, byte[]> files = new TreeMap<>();
     private final Set<String> knownNames;
@@ -83,13 +82,18 @@ final class UploadedFiles {
     }
 
     private Optional<String> known(String suffix) {
-        return knownNames.stream().filter(it -> StringUtils.endsWithIgnoreCase(it, suffix)).findFirst();
+        return knownNames.stream()
+                .filter(it -> StringUtils.endsWithIgnoreCase(it, suffix))
+                .findFirst();
     }
 
     /** Empty for a malformed file, which the check reports later. */
     private static Optional<String> id(String ending, byte[] content) {
         if (!ending.equals(".form")) {
-            return MODEL_ID.matcher(new String(content, StandardCharsets.UTF_8)).results().findFirst().map(it -> it.group(1));
+            return MODEL_ID.matcher(new String(content, StandardCharsets.UTF_8))
+                    .results()
+                    .findFirst()
+                    .map(it -> it.group(1));
         }
         return ModelFiles.formId(content);
     }

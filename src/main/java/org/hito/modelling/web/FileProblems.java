@@ -16,15 +16,25 @@ public record FileProblems(String file, List<Marker> markers) {
     static List<FileProblems> of(List<ReleaseProblem> problems) {
         Map<String, List<Marker>> byFile = new LinkedHashMap<>();
         int number = 0;
-        for (ReleaseProblem problem : problems.stream().sorted(Comparator.comparing(ReleaseProblem::file)).toList()) {
+        for (ReleaseProblem problem : problems.stream()
+                .sorted(Comparator.comparing(ReleaseProblem::file))
+                .toList()) {
             number++;
             byFile.computeIfAbsent(problem.file(), file -> new ArrayList<>())
-                    .add(new Marker(problem.element(), String.valueOf(number), "is-problem", "#problem-" + number, problem.message()));
+                    .add(new Marker(
+                            problem.element(),
+                            String.valueOf(number),
+                            "is-problem",
+                            "#problem-" + number,
+                            problem.message()));
         }
-        return byFile.entrySet().stream().map(it -> new FileProblems(it.getKey(), it.getValue())).toList();
+        return byFile.entrySet().stream()
+                .map(it -> new FileProblems(it.getKey(), it.getValue()))
+                .toList();
     }
 
     public boolean hasDiagram() {
-        return file.endsWith(".bpmn") && markers.stream().anyMatch(it -> !it.element().isEmpty());
+        return file.endsWith(".bpmn")
+                && markers.stream().anyMatch(it -> !it.element().isEmpty());
     }
 }

@@ -39,7 +39,9 @@ class ReleaseApi {
 
     @GetMapping("/api/model-releases")
     @Operation(summary = "List the releases, the newest first, with the number of initiatives on each")
-    PageOf<ReleaseSummary> list(@RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+    PageOf<ReleaseSummary> list(
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
         return views.page(after, limit);
     }
 
@@ -52,11 +54,14 @@ class ReleaseApi {
     @PostMapping(path = "/api/model-releases", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     @NotACommand(NotACommand.Reason.UPLOAD)
     @ResponseStatus(HttpStatus.CREATED)
-    @Operation(summary = "Create a draft from a ZIP laid out like hito.models-dir, or from single files that change the active release")
+    @Operation(
+            summary =
+                    "Create a draft from a ZIP laid out like hito.models-dir, or from single files that change the active release")
     ResponseEntity<ReleaseDetails> upload(
             @RequestParam List<MultipartFile> file,
             @RequestParam(defaultValue = "") String description,
-            @RequestParam(defaultValue = ReleaseUploads.DEFAULT_MODULE) String module) throws IOException {
+            @RequestParam(defaultValue = ReleaseUploads.DEFAULT_MODULE) String module)
+            throws IOException {
         ModelRelease draft = uploads.createDraft(description, file, module);
         return ResponseEntity.created(URI.create("/api" + draft.path())).body(views.view(draft));
     }
@@ -68,7 +73,8 @@ class ReleaseApi {
             @PathVariable String id,
             @RequestParam List<MultipartFile> file,
             @RequestParam int revision,
-            @RequestParam(defaultValue = ReleaseUploads.DEFAULT_MODULE) String module) throws IOException {
+            @RequestParam(defaultValue = ReleaseUploads.DEFAULT_MODULE) String module)
+            throws IOException {
         return views.view(uploads.addTo(releases.visible(id), revision, file, module));
     }
 }

@@ -12,6 +12,7 @@ class ReleaseMenu {
 
     @Bean
     MenuEntry releasesMenuEntry() {
-        return MenuEntry.of(MenuSection.ADMINISTRATION, 45, "model-release.menu", "/model-releases").onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);
+        return MenuEntry.of(MenuSection.ADMINISTRATION, 45, "model-release.menu", "/model-releases")
+                .onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);
     }
 }

@@ -1,16 +1,16 @@
 package org.hito.modelling.web;
 
-import org.hito.modelling.release.ReleaseStatus;
 import java.util.List;
-import org.hito.identity.Role;
-import org.hito.identity.People;
 import java.util.Locale;
 import org.hito.command.Commands;
+import org.hito.identity.People;
+import org.hito.identity.Role;
 import org.hito.modelling.release.ApprovalSetting;
 import org.hito.modelling.release.DraftRelease;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseFiles;
+import org.hito.modelling.release.ReleaseStatus;
 import org.hito.modelling.release.ReleaseUploads;
 import org.hito.modelling.release.ReleaseUsage;
 import org.hito.platform.PageLimit;
@@ -35,7 +35,13 @@ class ReleasePages {
     private final Commands commands;
     private final People people;
 
-    ReleasePages(ModelReleases releases, ReleaseViews views, ReleaseUsage usage, ApprovalSetting approval, Commands commands, People people) {
+    ReleasePages(
+            ModelReleases releases,
+            ReleaseViews views,
+            ReleaseUsage usage,
+            ApprovalSetting approval,
+            Commands commands,
+            People people) {
         this.releases = releases;
         this.views = views;
         this.usage = usage;
@@ -65,7 +71,13 @@ class ReleasePages {
                 .addAttribute("problemsByFile", FileProblems.of(details.problems()))
                 .addAttribute("toMigrate", toMigrate(release))
                 .addAttribute("mayEdit", releases.mayEdit(release).isGranted())
-                .addAttribute("initiatives", PageOf.of(usage.initiatives(release), after, PageLimit.of(null), ReleaseUsage.NamedInitiative::id));
+                .addAttribute(
+                        "initiatives",
+                        PageOf.of(
+                                usage.initiatives(release),
+                                after,
+                                PageLimit.of(null),
+                                ReleaseUsage.NamedInitiative::id));
         describeUploads(model);
         return "modelling/release";
     }
@@ -75,14 +87,24 @@ class ReleasePages {
         if (shown.activatedAt() == null || !people.current().has(Role.ADMINISTRATOR)) {
             return List.of();
         }
-        return usage.withOutdatedWork().stream().filter(it -> shown.status() == ReleaseStatus.ACTIVE || it.equals(shown)).toList();
+        return usage.withOutdatedWork().stream()
+                .filter(it -> shown.status() == ReleaseStatus.ACTIVE || it.equals(shown))
+                .toList();
     }
 
     private static void describeUploads(Model model) {
-        model.addAttribute("modules", ShippedModels.files().keySet().stream().map(it -> it.split("/")[1]).distinct().toList())
+        model.addAttribute(
+                        "modules",
+                        ShippedModels.files().keySet().stream()
+                                .map(it -> it.split("/")[1])
+                                .distinct()
+                                .toList())
                 .addAttribute("defaultModule", ReleaseUploads.DEFAULT_MODULE)
                 .addAttribute("uploadLimits", new Object[] {
-                    TooLarge.megabytes(ReleaseUploads.MAX_UPLOAD_BYTES), ReleaseFiles.MAX_FILES,
-                    TooLarge.megabytes(ReleaseFiles.MAX_FILE_BYTES), TooLarge.megabytes(ReleaseFiles.MAX_TOTAL_BYTES)});
+                    TooLarge.megabytes(ReleaseUploads.MAX_UPLOAD_BYTES),
+                    ReleaseFiles.MAX_FILES,
+                    TooLarge.megabytes(ReleaseFiles.MAX_FILE_BYTES),
+                    TooLarge.megabytes(ReleaseFiles.MAX_TOTAL_BYTES)
+                });
     }
 }

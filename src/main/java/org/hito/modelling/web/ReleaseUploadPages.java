@@ -43,12 +43,17 @@ class ReleaseUploadPages {
             @RequestParam List<MultipartFile> file,
             @RequestParam(defaultValue = "") String description,
             @RequestParam(defaultValue = ReleaseUploads.DEFAULT_MODULE) String module,
-            RedirectAttributes flash) throws IOException {
+            RedirectAttributes flash)
+            throws IOException {
         try {
             ModelRelease draft = uploads.createDraft(description, file, module);
-            return new Redirect(draft.path(), Map.of()).notice("model-release.drafted").send(flash);
+            return new Redirect(draft.path(), Map.of())
+                    .notice("model-release.drafted")
+                    .send(flash);
         } catch (BadInput | TooLarge rejected) {
-            return back("/model-releases", rejected, module).with("typedDescription", description).send(flash);
+            return back("/model-releases", rejected, module)
+                    .with("typedDescription", description)
+                    .send(flash);
         }
     }
 
@@ -58,11 +63,14 @@ class ReleaseUploadPages {
             @RequestParam List<MultipartFile> file,
             @RequestParam int revision,
             @RequestParam(defaultValue = ReleaseUploads.DEFAULT_MODULE) String module,
-            RedirectAttributes flash) throws IOException {
+            RedirectAttributes flash)
+            throws IOException {
         ModelRelease draft = releases.visible(id);
         try {
             uploads.addTo(draft, revision, file, module);
-            return new Redirect(draft.path(), Map.of()).notice("model-release.uploaded").send(flash);
+            return new Redirect(draft.path(), Map.of())
+                    .notice("model-release.uploaded")
+                    .send(flash);
         } catch (BadInput | TooLarge | StateMoved rejected) {
             return back(draft.path(), rejected, module).send(flash);
         }
@@ -71,6 +79,8 @@ class ReleaseUploadPages {
     private Redirect back(String path, ProblemException rejected, String module) {
         AfterRequest.told(rejected);
         return new Redirect(path, Map.of("chosenModule", module))
-                .notice(messages.getMessage(rejected.messageKey(), rejected.args(), LocaleContextHolder.getLocale()), "bad");
+                .notice(
+                        messages.getMessage(rejected.messageKey(), rejected.args(), LocaleContextHolder.getLocale()),
+                        "bad");
     }
 }

@@ -1,13 +1,11 @@
 package org.hito.modelling.web;
 
-import org.hito.workflow.region.ModelFault;
-import java.util.function.Predicate;
-import java.util.ArrayList;
-import org.hito.workflow.assignment.Assignees;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.hito.command.ApiView;
 import org.hito.command.Commands;
 import org.hito.modelling.release.ModelRelease;
@@ -18,6 +16,8 @@ import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.web.Phrases;
+import org.hito.workflow.assignment.Assignees;
+import org.hito.workflow.region.ModelFault;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -31,7 +31,13 @@ class ReleaseViews implements ApiView<ModelRelease, ReleaseViews.ReleaseDetails>
 
     /** @param initiatives how many initiatives have work in progress on the release */
     public record ReleaseSummary(
-            UUID id, int number, String description, ReleaseStatus status, String hash, @Nullable Instant activatedAt, int initiatives) {}
+            UUID id,
+            int number,
+            String description,
+            ReleaseStatus status,
+            String hash,
+            @Nullable Instant activatedAt,
+            int initiatives) {}
 
     /**
      * @param files the names of the chamber's own files
@@ -39,8 +45,19 @@ class ReleaseViews implements ApiView<ModelRelease, ReleaseViews.ReleaseDetails>
      * @param warnings what does not block it
      */
     public record ReleaseDetails(
-            UUID id, int number, String description, ReleaseStatus status, String hash, @Nullable Instant activatedAt, int initiatives,
-            int revision, @Nullable UUID base, List<String> files, List<ReleaseProblem> problems, List<ReleaseProblem> warnings, List<String> may) {}
+            UUID id,
+            int number,
+            String description,
+            ReleaseStatus status,
+            String hash,
+            @Nullable Instant activatedAt,
+            int initiatives,
+            int revision,
+            @Nullable UUID base,
+            List<String> files,
+            List<ReleaseProblem> problems,
+            List<ReleaseProblem> warnings,
+            List<String> may) {}
 
     private final ModelReleases releases;
     private final ReleaseUsage usage;
@@ -58,11 +75,13 @@ class ReleaseViews implements ApiView<ModelRelease, ReleaseViews.ReleaseDetails>
 
     /** The newest first. */
     PageOf<ReleaseSummary> page(@Nullable String after, @Nullable Integer limit) {
-        return PageOf.of(releases.all(), after, PageLimit.of(limit), ModelRelease::id).map(this::summary);
+        return PageOf.of(releases.all(), after, PageLimit.of(limit), ModelRelease::id)
+                .map(this::summary);
     }
 
     ReleaseSummary summary(ModelRelease it) {
-        return new ReleaseSummary(it.id(), it.number(), description(it), it.status(), it.hash(), it.activatedAt(), usage.count(it));
+        return new ReleaseSummary(
+                it.id(), it.number(), description(it), it.status(), it.hash(), it.activatedAt(), usage.count(it));
     }
 
     @Override
@@ -75,8 +94,19 @@ class ReleaseViews implements ApiView<ModelRelease, ReleaseViews.ReleaseDetails>
         List<ModelFault> faults = new ArrayList<>(releases.problems(it));
         faults.addAll(assignees.notices(files));
         return new ReleaseDetails(
-                it.id(), it.number(), description(it), it.status(), it.hash(), it.activatedAt(), usage.count(it), it.revision(), it.base(),
-                List.copyOf(files.keySet()), describe(faults, it::isBlockedBy), describe(faults, fault -> !it.isBlockedBy(fault)), commands.may(it));
+                it.id(),
+                it.number(),
+                description(it),
+                it.status(),
+                it.hash(),
+                it.activatedAt(),
+                usage.count(it),
+                it.revision(),
+                it.base(),
+                List.copyOf(files.keySet()),
+                describe(faults, it::isBlockedBy),
+                describe(faults, fault -> !it.isBlockedBy(fault)),
+                commands.may(it));
     }
 
     private String description(ModelRelease release) {
@@ -87,7 +117,8 @@ class ReleaseViews implements ApiView<ModelRelease, ReleaseViews.ReleaseDetails>
     }
 
     private static List<ReleaseProblem> describe(List<ModelFault> faults, Predicate<ModelFault> wanted) {
-        return faults.stream().filter(wanted)
+        return faults.stream()
+                .filter(wanted)
                 .map(it -> new ReleaseProblem(it.file(), it.element(), it.message(LocaleContextHolder.getLocale())))
                 .toList();
     }

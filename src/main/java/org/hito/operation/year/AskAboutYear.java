@@ -57,7 +57,8 @@ public class AskAboutYear {
             OpenItem openItem,
             WorkingDays days,
             JsonMapper json,
-            Clock clock, YearWaivers waivers) {
+            Clock clock,
+            YearWaivers waivers) {
         this.years = years;
         this.papers = papers;
         this.read = read;

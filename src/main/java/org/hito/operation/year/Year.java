@@ -126,7 +126,21 @@ public record Year(
 
     Year withPeriods(int perYear) {
         mustBe(YearStatus.PLANNING);
-        return new Year(id, initiative, number, status, firstQuarter, perYear, reported, rests, goal, outcome, remarks, begunAt, approvedAt, closedAt);
+        return new Year(
+                id,
+                initiative,
+                number,
+                status,
+                firstQuarter,
+                perYear,
+                reported,
+                rests,
+                goal,
+                outcome,
+                remarks,
+                begunAt,
+                approvedAt,
+                closedAt);
     }
 
     boolean hasUnreportedPeriods() {

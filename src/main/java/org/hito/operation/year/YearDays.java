@@ -31,7 +31,9 @@ public class YearDays {
             case PLANNING, REPORTED, CLOSED -> days.endOfWorkingDay(TO_PLAN, clock.instant());
             case APPROVED ->
                 year.hasUnreportedPeriods()
-                        ? days.endOfWorkingDay(AFTER_A_QUARTER, calendar.endOf(year.nextPeriod().lastDay(year.number())))
+                        ? days.endOfWorkingDay(
+                                AFTER_A_QUARTER,
+                                calendar.endOf(year.nextPeriod().lastDay(year.number())))
                         : days.endOfWorkingDay(AFTER_THE_YEAR, calendar.endOf(year.last()));
         };
     }

@@ -103,7 +103,8 @@ class YearRecords implements RecordDeclaration {
                         List.of(YEAR),
                         List.of(PERIODS),
                         Match.COPY,
-                        years("SELECT initiative, year, nullif(periods, 4) AS \"reportingPeriods\" FROM operation_year"),
+                        years(
+                                "SELECT initiative, year, nullif(periods, 4) AS \"reportingPeriods\" FROM operation_year"),
                         (event, value) -> "4".equals(String.valueOf(value)) ? null : value),
                 // while a year is planned its goal is what the form says
                 new Comparison(

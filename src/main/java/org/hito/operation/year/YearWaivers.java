@@ -32,7 +32,8 @@ class YearWaivers {
         if (all.isEmpty()) {
             return "";
         }
-        Instant reported = jdbc.sql("SELECT max(submitted_at) FROM council_item_view WHERE initiative = ? AND kind IN ('MILESTONE', 'YEAR')")
+        Instant reported = jdbc.sql(
+                        "SELECT max(submitted_at) FROM council_item_view WHERE initiative = ? AND kind IN ('MILESTONE', 'YEAR')")
                 .param(initiative)
                 .query(Timestamp.class)
                 .optional()

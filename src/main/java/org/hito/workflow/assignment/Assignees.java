@@ -1,14 +1,14 @@
 package org.hito.workflow.assignment;
 
-import org.hito.identity.Role;
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.form.FormOption;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
+import org.hito.identity.Role;
 import org.hito.workflow.region.AssignmentCheck;
 import org.hito.workflow.region.ModelFault;
 import org.hito.workflow.region.TaskAssignment;
@@ -36,23 +36,31 @@ public class Assignees {
             return List.of();
         }
         return TaskAssignment.rolesIn(process).stream()
-                .map(it -> new FormOption(it, messages.getMessage("task-routing.role." + it, null, LocaleContextHolder.getLocale())))
+                .map(it -> new FormOption(
+                        it, messages.getMessage("task-routing.role." + it, null, LocaleContextHolder.getLocale())))
                 .toList();
     }
 
     /** Keys and names. */
     public List<FormOption> groups() {
-        return groups.all().stream().map(it -> new FormOption(it.key(), it.name())).toList();
+        return groups.all().stream()
+                .map(it -> new FormOption(it.key(), it.name()))
+                .toList();
     }
 
     /** Usernames and display names. */
     public List<FormOption> people() {
-        return eligible().map(it -> new FormOption(it.username(), it.displayName())).toList();
+        return eligible()
+                .map(it -> new FormOption(it.username(), it.displayName()))
+                .toList();
     }
 
     /** Empty if the account is unknown, closed, or belongs to a firm, an administrator or an auditor. */
     public Optional<UUID> person(String username) {
-        return eligible().filter(it -> it.username().equalsIgnoreCase(username)).map(PersonView::id).findFirst();
+        return eligible()
+                .filter(it -> it.username().equalsIgnoreCase(username))
+                .map(PersonView::id)
+                .findFirst();
     }
 
     /** The members who can do tasks. Empty for an unknown group. */
@@ -63,7 +71,8 @@ public class Assignees {
 
     /** A notice for each unknown or empty group and each unknown person in these files. Unreadable files are skipped. */
     public List<ModelFault> notices(Map<String, byte[]> files) {
-        return AssignmentCheck.unavailable(files, key -> !members(key).isEmpty(), name -> person(name).isPresent());
+        return AssignmentCheck.unavailable(
+                files, key -> !members(key).isEmpty(), name -> person(name).isPresent());
     }
 
     /** Administrators see no content, and auditors do not work on what they audit. */

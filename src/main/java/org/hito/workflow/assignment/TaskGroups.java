@@ -31,7 +31,9 @@ public class TaskGroups {
 
     /** Sorted by name. */
     public List<TaskGroup> all() {
-        return ReadOnce.read(new All(), () -> jdbc.sql("SELECT * FROM inbox_group WHERE NOT deleted ORDER BY name, id").query(Rows.of(TaskGroup.class)).list());
+        return ReadOnce.read(new All(), () -> jdbc.sql("SELECT * FROM inbox_group WHERE NOT deleted ORDER BY name, id")
+                .query(Rows.of(TaskGroup.class))
+                .list());
     }
 
     private record All() {}
@@ -42,7 +44,9 @@ public class TaskGroups {
 
     /** Makes other changes to groups wait until the transaction ends. */
     public void lock() {
-        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('workflow.groups'))").query().singleRow();
+        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('workflow.groups'))")
+                .query()
+                .singleRow();
     }
 
     public void add(TaskGroup group) {

@@ -1,6 +1,5 @@
 package org.hito.workflow.correction;
 
-import org.hito.workflow.engine.Processes;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +15,7 @@ import org.hito.audit.TrailEntry;
 import org.hito.platform.BadInput;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.StateMoved;
+import org.hito.workflow.engine.Processes;
 import org.hito.workflow.logic.ProcessAnswers;
 import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormEntry;
@@ -62,7 +62,8 @@ public class CorrectForm {
             Trail trail,
             CurrentActor currentActor,
             JsonMapper json,
-            Clock clock, Processes processes) {
+            Clock clock,
+            Processes processes) {
         this.myTasks = myTasks;
         this.handle = handle;
         this.entries = entries;
@@ -113,8 +114,10 @@ public class CorrectForm {
             throw new BadInput("problem.nothing-corrected");
         }
         // After a migration, the process follows another model than the finished task did.
-        String followed = processes.node(task.row().process(), task.row().businessKey())
-                .map(Processes.ProcessNode::definitionId).orElse(task.row().processDefinition());
+        String followed = processes
+                .node(task.row().process(), task.row().businessKey())
+                .map(Processes.ProcessNode::definitionId)
+                .orElse(task.row().processDefinition());
         List<String> deciding = answers.changed(followed, before.form(), before.data(), after);
         if (!deciding.isEmpty()) {
             throw new StateMoved(

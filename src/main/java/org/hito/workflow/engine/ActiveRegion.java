@@ -1,15 +1,15 @@
 package org.hito.workflow.engine;
 
-import org.hito.workflow.region.AssignmentCheck;
 import java.util.ArrayList;
-import java.util.Map;
-import org.hito.workflow.assignment.Assignees;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.hito.platform.scheduling.Scheduling;
 import org.hito.platform.web.AllTexts;
+import org.hito.workflow.assignment.Assignees;
+import org.hito.workflow.region.AssignmentCheck;
 import org.hito.workflow.region.ModelFault;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +40,12 @@ class ActiveRegion implements RegionProblems {
     private final ModelChecks checks;
     private final Assignees assignees;
 
-    ActiveRegion(Deployments deployments, DeployedTexts deployedTexts, AllTexts texts, ModelChecks checks, Assignees assignees) {
+    ActiveRegion(
+            Deployments deployments,
+            DeployedTexts deployedTexts,
+            AllTexts texts,
+            ModelChecks checks,
+            Assignees assignees) {
         this.deployments = deployments;
         this.deployedTexts = deployedTexts;
         this.texts = texts;
@@ -50,7 +55,11 @@ class ActiveRegion implements RegionProblems {
 
     @TransactionalEventListener(ModelsDeployed.class)
     synchronized void refresh() {
-        deployments.latest().map(Deployments.Deployed::id).filter(id -> !id.equals(loadedDeployment)).ifPresent(this::load);
+        deployments
+                .latest()
+                .map(Deployments.Deployed::id)
+                .filter(id -> !id.equals(loadedDeployment))
+                .ifPresent(this::load);
     }
 
     /** Picks up an activation on another instance of Hito. The health check reports a database outage. */
@@ -68,7 +77,10 @@ class ActiveRegion implements RegionProblems {
         SortedMap<String, byte[]> own = deployments.ownFiles(deployment);
         faults = checks.faults(own).stream().filter(ModelFault::blocksUpload).toList();
         faults.forEach(it -> LOG.warn("Regional model {}", it));
-        own.keySet().retainAll(AssignmentCheck.unavailable(own, group -> false, person -> false).stream().map(ModelFault::file).toList());
+        own.keySet()
+                .retainAll(AssignmentCheck.unavailable(own, group -> false, person -> false).stream()
+                        .map(ModelFault::file)
+                        .toList());
         assigningModels = own;
         loadedDeployment = deployment;
     }
@@ -82,6 +94,8 @@ class ActiveRegion implements RegionProblems {
             String detail = (fault.element() + " " + fault.message(LocaleContextHolder.getLocale())).strip();
             details.merge(fault.file(), detail, (first, second) -> first + " " + second);
         }
-        return details.entrySet().stream().map(it -> new Problem(it.getKey(), it.getValue())).toList();
+        return details.entrySet().stream()
+                .map(it -> new Problem(it.getKey(), it.getValue()))
+                .toList();
     }
 }

@@ -1,6 +1,5 @@
 package org.hito.workflow.engine;
 
-import org.camunda.bpm.model.bpmn.instance.UserTask;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,6 +10,7 @@ import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.impl.interceptor.CommandContext;
 import org.camunda.bpm.engine.repository.CamundaFormDefinition;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.form.FormSchema;
 import org.hito.platform.NotFound;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +78,8 @@ class CamundaForms implements DeployedForms {
     /** Camunda Modeler saves no title, so such a form is named after its task. */
     private String taskName(String deployment, String formId) {
         return repository.createProcessDefinitionQuery().deploymentId(deployment).list().stream()
-                .flatMap(it -> repository.getBpmnModelInstance(it.getId()).getModelElementsByType(UserTask.class).stream())
+                .flatMap(it ->
+                        repository.getBpmnModelInstance(it.getId()).getModelElementsByType(UserTask.class).stream())
                 .filter(it -> formId.equals(it.getCamundaFormRef()) && it.getName() != null)
                 .map(UserTask::getName)
                 .findFirst()

@@ -35,7 +35,13 @@ class CamundaProcesses implements Processes {
     private final CurrentActor actor;
     private final JdbcClient jdbc;
 
-    CamundaProcesses(RuntimeService runtime, TaskService tasks, ProcessTree tree, ModelIncidents incidents, CurrentActor actor, JdbcClient jdbc) {
+    CamundaProcesses(
+            RuntimeService runtime,
+            TaskService tasks,
+            ProcessTree tree,
+            ModelIncidents incidents,
+            CurrentActor actor,
+            JdbcClient jdbc) {
         this.runtime = runtime;
         this.tasks = tasks;
         this.tree = tree;
@@ -46,7 +52,9 @@ class CamundaProcesses implements Processes {
 
     @Override
     public void start(String process, String businessKey, Map<String, Object> facts) {
-        advance(Origin.start(process), () -> runtime.startProcessInstanceByKey(process, businessKey, new HashMap<>(facts)));
+        advance(
+                Origin.start(process),
+                () -> runtime.startProcessInstanceByKey(process, businessKey, new HashMap<>(facts)));
     }
 
     @Override

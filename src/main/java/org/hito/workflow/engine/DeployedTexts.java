@@ -1,7 +1,5 @@
 package org.hito.workflow.engine;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;

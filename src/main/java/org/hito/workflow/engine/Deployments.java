@@ -33,12 +33,18 @@ public class Deployments {
 
     /** The oldest first. */
     public List<Deployed> all() {
-        return jdbc.sql(ORDERED).param(ModelDeployment.NAME).query(Rows.of(Deployed.class)).list();
+        return jdbc.sql(ORDERED)
+                .param(ModelDeployment.NAME)
+                .query(Rows.of(Deployed.class))
+                .list();
     }
 
     /** The deployment that new processes use. Empty only before the first start. */
     public Optional<Deployed> latest() {
-        return jdbc.sql(ORDERED + "DESC LIMIT 1").param(ModelDeployment.NAME).query(Rows.of(Deployed.class)).optional();
+        return jdbc.sql(ORDERED + "DESC LIMIT 1")
+                .param(ModelDeployment.NAME)
+                .query(Rows.of(Deployed.class))
+                .optional();
     }
 
     public SortedMap<String, byte[]> ownFiles(String deployment) {
@@ -47,6 +53,8 @@ public class Deployments {
 
     /** Keeps every instance of Hito from deploying until the current transaction ends. */
     public void lock() {
-        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('workflow.deployment'))").query().singleRow();
+        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('workflow.deployment'))")
+                .query()
+                .singleRow();
     }
 }

@@ -36,18 +36,25 @@ public class ExternalTasks {
     /** The waiting steps of one initiative or project. The engine has no record of them for a past date. */
     public List<Waiting> of(UUID businessKey, Locale locale) {
         String filter = "JOIN act_ru_execution e ON e.id_ = x.proc_inst_id_ WHERE e.business_key_ = ?";
-        return PastMoment.read() != null ? List.of() : read(jdbc.sql(WAITING.formatted(filter)).param(businessKey.toString()), locale);
+        return PastMoment.read() != null
+                ? List.of()
+                : read(jdbc.sql(WAITING.formatted(filter)).param(businessKey.toString()), locale);
     }
 
     private List<Waiting> read(JdbcClient.StatementSpec query, Locale locale) {
         record Row(String process, String definition, String element, String topic, int count, Instant since) {}
         List<Row> rows = query.query((row, n) -> new Row(
-                        row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getInt(5), row.getTimestamp(6).toInstant()))
+                        row.getString(1),
+                        row.getString(2),
+                        row.getString(3),
+                        row.getString(4),
+                        row.getInt(5),
+                        row.getTimestamp(6).toInstant()))
                 .list();
         return rows.stream()
                 .map(it -> new Waiting(
                         models.name(it.process(), locale),
-                        models.labelIn( it.definition(), it.element(), locale),
+                        models.labelIn(it.definition(), it.element(), locale),
                         it.topic(),
                         it.count(),
                         it.since()))

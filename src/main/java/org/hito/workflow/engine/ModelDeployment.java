@@ -1,25 +1,17 @@
 package org.hito.workflow.engine;
 
-import org.camunda.bpm.engine.ProcessEnginePersistenceException;
-import org.camunda.bpm.engine.ProcessEngineException;
-import org.hito.platform.StateMoved;
-import org.springframework.beans.factory.annotation.Value;
-import org.springframework.context.ApplicationEventPublisher;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.camunda.bpm.engine.ProcessEngineException;
+import org.camunda.bpm.engine.ProcessEnginePersistenceException;
 import org.camunda.bpm.engine.RepositoryService;
-import org.camunda.bpm.engine.repository.Deployment;
 import org.camunda.bpm.engine.repository.DeploymentBuilder;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
@@ -27,14 +19,14 @@ import org.hito.audit.TrailEntry;
 import org.hito.form.FormSchema;
 import org.hito.form.FormSchemaRefused;
 import org.hito.platform.Sha256;
+import org.hito.platform.StateMoved;
 import org.hito.platform.startup.StartupRefused;
-import org.hito.platform.web.AllTexts;
 import org.hito.workflow.region.RegionModels;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.core.io.Resource;
-import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -47,7 +39,6 @@ public class ModelDeployment implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(ModelDeployment.class);
     static final String NAME = "hito";
-    
 
     private final RepositoryService repository;
     private final Trail trail;
@@ -64,7 +55,10 @@ public class ModelDeployment implements SmartLifecycle {
             Trail trail,
             TransactionTemplate transaction,
             RegionSource region,
-            SealedModels sealed, Deployments deployments, ApplicationEventPublisher events, @Value("${hito.models-dir:}") String folder) {
+            SealedModels sealed,
+            Deployments deployments,
+            ApplicationEventPublisher events,
+            @Value("${hito.models-dir:}") String folder) {
         this.repository = repository;
         this.trail = trail;
         this.transaction = transaction;
@@ -107,7 +101,8 @@ public class ModelDeployment implements SmartLifecycle {
     }
 
     void deploy(SortedMap<String, byte[]> models) {
-        if (!hash(models).equals(deployments.latest().map(Deployments.Deployed::hash).orElse(""))) {
+        if (!hash(models)
+                .equals(deployments.latest().map(Deployments.Deployed::hash).orElse(""))) {
             check(models);
             store(models);
         }

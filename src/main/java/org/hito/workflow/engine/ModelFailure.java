@@ -58,9 +58,13 @@ public final class ModelFailure extends StateMoved {
                 return Optional.empty();
             }
         }
-        String message = Objects.toString(failure.getMessage(), failure.getClass().getSimpleName());
+        String message =
+                Objects.toString(failure.getMessage(), failure.getClass().getSimpleName());
         return Stream.of(Cause.values())
-                .flatMap(kind -> Pattern.compile(kind.pattern).matcher(message).results().map(it -> new ModelFailure(kind, it.group(1))))
+                .flatMap(kind -> Pattern.compile(kind.pattern)
+                        .matcher(message)
+                        .results()
+                        .map(it -> new ModelFailure(kind, it.group(1))))
                 .findFirst();
     }
 

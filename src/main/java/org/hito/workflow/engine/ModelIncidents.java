@@ -50,7 +50,9 @@ public class ModelIncidents {
     record Origin(String query, Map<String, String> parameters) {
 
         static Origin task(String id) {
-            return new Origin("SELECT proc_inst_id_, task_def_key_, proc_def_id_, id_ FROM act_ru_task WHERE id_ = :task", Map.of("task", id));
+            return new Origin(
+                    "SELECT proc_inst_id_, task_def_key_, proc_def_id_, id_ FROM act_ru_task WHERE id_ = :task",
+                    Map.of("task", id));
         }
 
         static Origin message(String instance, String name) {
@@ -112,11 +114,14 @@ public class ModelIncidents {
 
     /** Stores the incident after the request's transaction has been rolled back. Further attempts at the same step add none. */
     void report(Origin origin, ModelFailure failure) {
-        AfterRequest.then(() -> actor.as(Actor.PROCESS, () -> transaction.execute(status -> {
-            jdbc.sql("DELETE FROM engine_incident i WHERE (%s) IS NOT TRUE".formatted(OPEN)).update();
-            insert(origin, failure).ifPresent(trail::record);
-            return true;
-        })));
+        AfterRequest.then(() -> actor.as(
+                Actor.PROCESS,
+                () -> transaction.execute(status -> {
+                    jdbc.sql("DELETE FROM engine_incident i WHERE (%s) IS NOT TRUE".formatted(OPEN))
+                            .update();
+                    insert(origin, failure).ifPresent(trail::record);
+                    return true;
+                })));
     }
 
     private Optional<TrailEntry> insert(Origin origin, ModelFailure failure) {

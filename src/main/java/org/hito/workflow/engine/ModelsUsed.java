@@ -42,7 +42,7 @@ public class ModelsUsed {
                         LEFT JOIN engine_step a ON a.process = own.id AND a.type = 'userTask'
                         UNION SELECT d.id_, d.key_ || ':' || d.version_, NULL
                         FROM own JOIN engine_process caller ON caller.id = own.caller
-                       
+
                           JOIN act_re_procdef d ON d.id_ = coalesce((
                             SELECT m.source FROM engine_migration m
                             WHERE m.process = caller.id AND m.at >= own.begun AT TIME ZONE 'UTC' ORDER BY m.version LIMIT 1), caller.definition)

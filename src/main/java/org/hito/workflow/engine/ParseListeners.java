@@ -12,7 +12,8 @@ public final class ParseListeners {
     private ParseListeners() {}
 
     public static void add(ProcessEngineConfigurationImpl engine, BpmnParseListener listener) {
-        List<BpmnParseListener> all = new ArrayList<>(Objects.requireNonNullElse(engine.getCustomPostBPMNParseListeners(), List.of()));
+        List<BpmnParseListener> all =
+                new ArrayList<>(Objects.requireNonNullElse(engine.getCustomPostBPMNParseListeners(), List.of()));
         all.add(listener);
         engine.setCustomPostBPMNParseListeners(all);
     }

@@ -54,10 +54,15 @@ public class ProcessTree {
 
     /** The instance and, if it runs a phase, the instances of that phase's earlier rounds. */
     public List<ProcessNode> withEarlierRounds(String id) {
-        return roots(rows(PROCESSES + """
+        return roots(
+                rows(
+                        PROCESSES
+                                + """
                 JOIN engine_process own ON own.about = p.about AND own.key = p.key
                 WHERE own.id = ? AND (p.id = own.id OR p.key LIKE 'phase-%') ORDER BY p.begun, p.id
-                """, id), false);
+                """,
+                        id),
+                false);
     }
 
     private List<ProcessNode> roots(List<Row> rows, boolean children) {

@@ -43,7 +43,8 @@ class RegionSource {
      * @throws StartupRefused if the folder brings a new error
      */
     SortedMap<String, byte[]> choose(String setting) {
-        SortedMap<String, byte[]> deployed = deployments.latest().map(it -> deployments.ownFiles(it.id())).orElseGet(TreeMap::new);
+        SortedMap<String, byte[]> deployed =
+                deployments.latest().map(it -> deployments.ownFiles(it.id())).orElseGet(TreeMap::new);
         String applied = management.getProperties().get(APPLIED);
         if (setting.isEmpty()) {
             if (NONE.equals(applied)) {
@@ -59,7 +60,9 @@ class RegionSource {
             return deployed;
         }
         // A fault that is already deployed never stops a start, because a newer Hito may check more strictly.
-        refuse(checks.faults(folder).stream().filter(it -> !it.warning() && !checks.faults(deployed).contains(it)).toList());
+        refuse(checks.faults(folder).stream()
+                .filter(it -> !it.warning() && !checks.faults(deployed).contains(it))
+                .toList());
         management.setProperty(APPLIED, state);
         return folder;
     }

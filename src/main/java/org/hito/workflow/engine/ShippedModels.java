@@ -25,10 +25,13 @@ public final class ShippedModels {
         SortedMap<String, byte[]> found = new TreeMap<>();
         try {
             for (String folder : List.of("bpmn", "forms")) {
-                for (Resource resource : new PathMatchingResourcePatternResolver().getResources("classpath*:" + folder + "/*/*")) {
+                for (Resource resource :
+                        new PathMatchingResourcePatternResolver().getResources("classpath*:" + folder + "/*/*")) {
                     String path = resource.getURL().getPath();
                     if (ENDINGS.stream().anyMatch(path::endsWith)) {
-                        found.put(path.substring(path.lastIndexOf("/" + folder + "/") + 1), resource.getContentAsByteArray());
+                        found.put(
+                                path.substring(path.lastIndexOf("/" + folder + "/") + 1),
+                                resource.getContentAsByteArray());
                     }
                 }
             }

@@ -44,7 +44,10 @@ public class TaskAssignments {
     }
 
     private Map<String, TaskAssignment> in(String definition) {
-        return byDefinition.computeIfAbsent(definition, id -> new TreeMap<>(
-                ((ProcessDefinitionEntity) repository.getDeployedProcessDefinition(id)).getProperties().get(PROPERTY)));
+        return byDefinition.computeIfAbsent(
+                definition,
+                id -> new TreeMap<>(((ProcessDefinitionEntity) repository.getDeployedProcessDefinition(id))
+                        .getProperties()
+                        .get(PROPERTY)));
     }
 }

@@ -1,13 +1,11 @@
 package org.hito.workflow.engine;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.camunda.bpm.engine.delegate.TaskListener;
 import org.camunda.bpm.engine.impl.bpmn.behavior.UserTaskActivityBehavior;
 import org.camunda.bpm.engine.impl.bpmn.parser.AbstractBpmnParseListener;
 import org.camunda.bpm.engine.impl.bpmn.parser.BpmnParse;
-import org.camunda.bpm.engine.impl.bpmn.parser.BpmnParseListener;
 import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
 import org.camunda.bpm.engine.impl.pvm.process.ScopeImpl;
 import org.camunda.bpm.engine.impl.task.TaskDefinition;
@@ -46,10 +44,12 @@ class WatchedTasks extends AbstractCamundaConfiguration {
                     ? plain
                     : (UserTaskActivityBehavior) innerBehavior(activity);
             TaskDefinition definition = behavior.getTaskDefinition();
-            activity.getProcessDefinition().getProperties().putMapEntry(
-                    TaskAssignments.PROPERTY,
-                    definition.getKey(),
-                    TaskAssignment.of(name -> element.attributeNS(BpmnParse.CAMUNDA_BPMN_EXTENSIONS_NS, name)));
+            activity.getProcessDefinition()
+                    .getProperties()
+                    .putMapEntry(
+                            TaskAssignments.PROPERTY,
+                            definition.getKey(),
+                            TaskAssignment.of(name -> element.attributeNS(BpmnParse.CAMUNDA_BPMN_EXTENSIONS_NS, name)));
             definition.getCandidateGroupIdExpressions().clear();
             definition.getCandidateUserIdExpressions().clear();
             definition.setAssigneeExpression(null);

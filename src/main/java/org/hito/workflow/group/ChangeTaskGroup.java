@@ -21,7 +21,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** An administrator replaces a group's name and members. Its open tasks follow. */
 @Order(2)
-@CommandRoute(name = "define-task-group", summary = "Replace the name and members of a group", page = "/task-groups/{id}/change", api = "PUT /api/task-groups/{id}", notice = "task-group.saved")
+@CommandRoute(
+        name = "define-task-group",
+        summary = "Replace the name and members of a group",
+        page = "/task-groups/{id}/change",
+        api = "PUT /api/task-groups/{id}",
+        notice = "task-group.saved")
 @CommandForm(title = "task-group.change")
 public class ChangeTaskGroup implements FormCommand<TaskGroup, TaskGroup> {
 
@@ -44,7 +49,8 @@ public class ChangeTaskGroup implements FormCommand<TaskGroup, TaskGroup> {
 
     @Override
     public FormPrefill prefill(TaskGroup group) {
-        ObjectNode data = JsonNodeFactory.instance.objectNode().put("name", group.name()).put("key", group.key());
+        ObjectNode data =
+                JsonNodeFactory.instance.objectNode().put("name", group.name()).put("key", group.key());
         ArrayNode members = data.putArray("members");
         directory.view(group).members().forEach(it -> members.add(it.username()));
         return new FormPrefill(data, Map.of("people", assignees.people()));

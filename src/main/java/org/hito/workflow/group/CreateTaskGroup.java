@@ -23,7 +23,14 @@ import org.springframework.http.HttpStatus;
 
 /** An administrator creates a group. Open tasks that name its key move to its members. */
 @Order(1)
-@CommandRoute(name = "define-task-group", summary = "Create a group to which models can assign tasks", page = "/task-groups/new", api = "POST /api/task-groups", status = HttpStatus.CREATED, back = "/task-groups", notice = "task-group.saved")
+@CommandRoute(
+        name = "define-task-group",
+        summary = "Create a group to which models can assign tasks",
+        page = "/task-groups/new",
+        api = "POST /api/task-groups",
+        status = HttpStatus.CREATED,
+        back = "/task-groups",
+        notice = "task-group.saved")
 @CommandForm(title = "task-group.create", lead = "task-group.lead", backLabel = "task-group.list")
 public class CreateTaskGroup implements FormCommand<None, TaskGroup> {
 
@@ -50,14 +57,16 @@ public class CreateTaskGroup implements FormCommand<None, TaskGroup> {
     @Override
     public TaskGroup execute(None none, FormInput input) {
         groups.lock();
-        TaskGroup group = input.validate(DefineTaskGroupForm.class, this::keyInUse).toGroup(UUID.randomUUID(), people);
+        TaskGroup group =
+                input.validate(DefineTaskGroupForm.class, this::keyInUse).toGroup(UUID.randomUUID(), people);
         groups.add(group);
         return group;
     }
 
     private List<FieldError> keyInUse(Answers answers) {
         return answers.text("key").stream()
-                .filter(key -> TaskAssignment.ROLES.contains(key) || groups.find(key).isPresent())
+                .filter(key ->
+                        TaskAssignment.ROLES.contains(key) || groups.find(key).isPresent())
                 .map(key -> new FieldError("key", "option", Map.of("kind", "groupKey")))
                 .toList();
     }

@@ -12,7 +12,14 @@ import org.hito.workflow.assignment.TaskGroups;
 import org.springframework.http.HttpStatus;
 
 /** An administrator deletes a group. Tasks that nobody else holds go to their directors. */
-@CommandRoute(name = "delete-task-group", summary = "Delete a group", page = "/task-groups/{id}/delete", api = "DELETE /api/task-groups/{id}", status = HttpStatus.NO_CONTENT, back = "/task-groups", notice = "task-group.deleted")
+@CommandRoute(
+        name = "delete-task-group",
+        summary = "Delete a group",
+        page = "/task-groups/{id}/delete",
+        api = "DELETE /api/task-groups/{id}",
+        status = HttpStatus.NO_CONTENT,
+        back = "/task-groups",
+        notice = "task-group.deleted")
 @Irreversible("confirm.delete-task-group")
 public class DeleteTaskGroup implements ButtonCommand<TaskGroup, None> {
 

@@ -15,7 +15,8 @@ import org.springframework.stereotype.Component;
 
 /** Shows the groups to administrators and auditors. */
 @Component
-public class TaskGroupDirectory implements SubjectLoader<TaskGroup>, ApiView<TaskGroup, TaskGroupDirectory.TaskGroupView> {
+public class TaskGroupDirectory
+        implements SubjectLoader<TaskGroup>, ApiView<TaskGroup, TaskGroupDirectory.TaskGroupView> {
 
     private static final String NOT_FOUND = "problem.task-group-not-found";
 
@@ -74,10 +75,14 @@ public class TaskGroupDirectory implements SubjectLoader<TaskGroup>, ApiView<Tas
     private List<TaskGroupView> views(List<TaskGroup> shown) {
         List<PersonView> enabled = people.enabled();
         return shown.stream()
-                .map(group -> new TaskGroupView(group.id(), group.key(), group.name(), enabled.stream()
-                        .filter(it -> group.members().contains(it.id()))
-                        .map(it -> new TaskGroupMember(it.id(), it.username(), it.displayName()))
-                        .toList()))
+                .map(group -> new TaskGroupView(
+                        group.id(),
+                        group.key(),
+                        group.name(),
+                        enabled.stream()
+                                .filter(it -> group.members().contains(it.id()))
+                                .map(it -> new TaskGroupMember(it.id(), it.username(), it.displayName()))
+                                .toList()))
                 .toList();
     }
 }

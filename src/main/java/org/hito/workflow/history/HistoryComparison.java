@@ -34,7 +34,8 @@ final class HistoryComparison {
     /** The start and the end of a row may be logged in different streams, so the order follows from the values. */
     HistoryComparison(List<Logged> logged, List<EngineRow> rows) {
         logged.stream()
-                .sorted(Comparator.comparing((Logged it) -> value(it.row(), HistoryValues.ENDED)).thenComparing(it -> value(it.row(), HistoryValues.VERSION)))
+                .sorted(Comparator.comparing((Logged it) -> value(it.row(), HistoryValues.ENDED))
+                        .thenComparing(it -> value(it.row(), HistoryValues.VERSION)))
                 .forEach(this::apply);
         // the engine's update of a row that it never inserted changes nothing
         expected.values().removeIf(it -> !it.entries.containsKey(HistoryValues.STARTED));

@@ -1,9 +1,9 @@
 package org.hito.workflow.history;
 
-import java.util.Locale;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -59,7 +59,11 @@ public final class HistoryValues {
 
     /** The new definition of a migrated instance. The engine reports a migration like any other update, such as a suspension. */
     public static EngineRow migrated(String root, String process, String definition, int version) {
-        return new EngineRow(root, process, INSTANCE, Map.of(DEFINITION, definition, VERSION, String.format(Locale.ROOT, "%09d", version)));
+        return new EngineRow(
+                root,
+                process,
+                INSTANCE,
+                Map.of(DEFINITION, definition, VERSION, String.format(Locale.ROOT, "%09d", version)));
     }
 
     /** Only a start event sets the start time: later events may have read it from the table that is being checked. */

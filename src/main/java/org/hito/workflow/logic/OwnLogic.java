@@ -44,16 +44,20 @@ class OwnLogic {
         if (execution.hasVariable(name) || !supplies(execution, name)) {
             return execution.getVariable(name);
         }
-        List<RuleTask> tasks = variables(execution).ruleTasks().stream().filter(it -> it.result().name().equals(name)).toList();
+        List<RuleTask> tasks = variables(execution).ruleTasks().stream()
+                .filter(it -> it.result().name().equals(name))
+                .toList();
         return tasks.size() == 1 ? evaluate(execution, tasks.get(0)) : answers.latest(execution, name);
     }
 
     void runRuleTask(ExecutionEntity execution) {
         String id = execution.getCurrentActivityId();
-        evaluate(execution, variables(execution).ruleTasks().stream()
-                .filter(it -> it.id().equals(id))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException(id + " has no valid table or result variable")));
+        evaluate(
+                execution,
+                variables(execution).ruleTasks().stream()
+                        .filter(it -> it.id().equals(id))
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalStateException(id + " has no valid table or result variable")));
     }
 
     @SuppressWarnings("NullAway") // An unanswered question is a null input.
@@ -66,26 +70,42 @@ class OwnLogic {
             Object value = value(execution, name);
             inputs.put(name, kind == Kind.DATE && value != null ? value + "T00:00:00" : value);
         });
-        Decisions.Evaluation evaluation = decisions.evaluate(execution.getProcessDefinitionId(), task.decision(), inputs);
-        Object result = evaluation.rows().stream().flatMap(it -> it.outputs().values().stream()).findFirst().orElse(empty);
+        Decisions.Evaluation evaluation =
+                decisions.evaluate(execution.getProcessDefinitionId(), task.decision(), inputs);
+        Object result = evaluation.rows().stream()
+                .flatMap(it -> it.outputs().values().stream())
+                .findFirst()
+                .orElse(empty);
         execution.setVariable(task.result().name(), result);
         log(execution, task, evaluation, result);
         return result;
     }
 
-    private void log(ExecutionEntity execution, RuleTask task, Decisions.Evaluation evaluation, @Nullable Object result) {
+    private void log(
+            ExecutionEntity execution, RuleTask task, Decisions.Evaluation evaluation, @Nullable Object result) {
         Optional<TaskScope> scope = scope(execution);
         TrailEntry entry = TrailEntry.of(
-                        scope.map(TaskScope::initiative).map(AuditStream::initiative).orElse(AuditStream.SYSTEM),
+                        scope.map(TaskScope::initiative)
+                                .map(AuditStream::initiative)
+                                .orElse(AuditStream.SYSTEM),
                         "process.table-evaluated")
                 .with("process", execution.getProcessDefinition().getKey())
                 .with("element", task.id())
-                .with("name", Objects.toString(execution.getProcessDefinition().findActivity(task.id()).getName(), task.decision()))
+                .with(
+                        "name",
+                        Objects.toString(
+                                execution
+                                        .getProcessDefinition()
+                                        .findActivity(task.id())
+                                        .getName(),
+                                task.decision()))
                 .with("inputs", evaluation.inputs())
                 .with("rules", evaluation.rules())
                 .with("result", result)
                 .reference(evaluation.reference());
-        trail.record(scope.map(TaskScope::project).map(it -> entry.with("project", it.toString())).orElse(entry));
+        trail.record(scope.map(TaskScope::project)
+                .map(it -> entry.with("project", it.toString()))
+                .orElse(entry));
     }
 
     /** A chamber's own process belongs to the same record as its caller. */
@@ -95,7 +115,8 @@ class OwnLogic {
                 .filter(it -> it.processes().contains(process))
                 .findFirst()
                 .map(it -> it.scope(process, execution.getProcessBusinessKey()))
-                .or(() -> Optional.ofNullable(execution.getProcessInstance().getSuperExecution()).flatMap(this::scope));
+                .or(() -> Optional.ofNullable(execution.getProcessInstance().getSuperExecution())
+                        .flatMap(this::scope));
     }
 
     private OwnVariables variables(ExecutionEntity execution) {

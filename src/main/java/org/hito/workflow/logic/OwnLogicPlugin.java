@@ -1,15 +1,11 @@
 package org.hito.workflow.logic;
 
-import org.hito.workflow.engine.ParseListeners;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.camunda.bpm.engine.delegate.VariableScope;
 import org.camunda.bpm.engine.impl.bpmn.behavior.DmnBusinessRuleTaskActivityBehavior;
 import org.camunda.bpm.engine.impl.bpmn.behavior.TaskActivityBehavior;
 import org.camunda.bpm.engine.impl.bpmn.parser.AbstractBpmnParseListener;
-import org.camunda.bpm.engine.impl.bpmn.parser.BpmnParseListener;
 import org.camunda.bpm.engine.impl.el.ReadOnlyMapELResolver;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.camunda.bpm.engine.impl.pvm.delegate.ActivityExecution;
@@ -23,6 +19,7 @@ import org.camunda.bpm.impl.juel.jakarta.el.ELContext;
 import org.camunda.bpm.impl.juel.jakarta.el.ELResolver;
 import org.camunda.bpm.spring.boot.starter.configuration.Ordering;
 import org.camunda.bpm.spring.boot.starter.configuration.impl.AbstractCamundaConfiguration;
+import org.hito.workflow.engine.ParseListeners;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.annotation.Order;
@@ -42,15 +39,16 @@ class OwnLogicPlugin extends AbstractCamundaConfiguration {
     @Override
     public void preInit(SpringProcessEngineConfiguration engine) {
         // The default manager was created before EngineSettings limited the beans, and would resolve all of them.
-        engine.setExpressionManager(new SpringExpressionManager(application, Objects.requireNonNull(engine.getBeans())) {
-            @Override
-            protected ELResolver createElResolver() {
-                CompositeELResolver resolvers = new CompositeELResolver();
-                resolvers.add(super.createElResolver());
-                resolvers.add(new OwnVariableResolver());
-                return resolvers;
-            }
-        });
+        engine.setExpressionManager(
+                new SpringExpressionManager(application, Objects.requireNonNull(engine.getBeans())) {
+                    @Override
+                    protected ELResolver createElResolver() {
+                        CompositeELResolver resolvers = new CompositeELResolver();
+                        resolvers.add(super.createElResolver());
+                        resolvers.add(new OwnVariableResolver());
+                        return resolvers;
+                    }
+                });
         ParseListeners.add(engine, new AbstractBpmnParseListener() {
             @Override
             public void parseBusinessRuleTask(Element element, ScopeImpl scope, ActivityImpl activity) {

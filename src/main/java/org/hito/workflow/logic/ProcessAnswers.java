@@ -41,7 +41,8 @@ public class ProcessAnswers {
     /** The keys of the answers that a condition or table reads and that differ between two versions of a form's data. */
     public List<String> changed(String definitionId, String form, ObjectNode before, ObjectNode after) {
         return variables(definitionId).answers().getOrDefault(form, List.of()).stream()
-                .filter(it -> !Objects.equals(value(it.kind(), before.path(it.name())), value(it.kind(), after.path(it.name()))))
+                .filter(it -> !Objects.equals(
+                        value(it.kind(), before.path(it.name())), value(it.kind(), after.path(it.name()))))
                 .map(OwnVariables.Variable::name)
                 .toList();
     }
@@ -73,9 +74,12 @@ public class ProcessAnswers {
     private OwnVariables load(String definitionId) {
         ProcessDefinition definition = repository.getProcessDefinition(definitionId);
         Map<String, byte[]> files = new HashMap<>();
-        repository.getDeploymentResources(definition.getDeploymentId()).forEach(it -> files.put(it.getName(), it.getBytes()));
+        repository
+                .getDeploymentResources(definition.getDeploymentId())
+                .forEach(it -> files.put(it.getName(), it.getBytes()));
         String file = definition.getResourceName();
         // The engine's cached model is not safe to read from several threads.
-        return OwnVariables.of(file, Bpmn.readModelFromStream(new ByteArrayInputStream(files.get(file))), files, Set.of());
+        return OwnVariables.of(
+                file, Bpmn.readModelFromStream(new ByteArrayInputStream(files.get(file))), files, Set.of());
     }
 }

@@ -17,8 +17,10 @@ class CatchUpBehavior extends UserTaskActivityBehavior {
 
     @Override
     public void doLeave(ActivityExecution execution) {
-        boolean catchUp = Context.getCommandContext().getDbEntityManager().getCachedEntitiesByType(TaskEntity.class).stream()
-                .anyMatch(it -> it.getPriority() == PRIORITY && execution.getId().equals(it.getExecutionId()));
+        boolean catchUp =
+                Context.getCommandContext().getDbEntityManager().getCachedEntitiesByType(TaskEntity.class).stream()
+                        .anyMatch(it -> it.getPriority() == PRIORITY
+                                && execution.getId().equals(it.getExecutionId()));
         if (catchUp) {
             execution.end(true);
         } else {

@@ -50,7 +50,15 @@ class CatchUpTasks {
     private final CurrentActor actor;
     private final JdbcClient jdbc;
 
-    CatchUpTasks(RuntimeService runtime, TaskService tasks, ManagementService jobs, InstanceState state, ProcessTree tree, Models models, CurrentActor actor, JdbcClient jdbc) {
+    CatchUpTasks(
+            RuntimeService runtime,
+            TaskService tasks,
+            ManagementService jobs,
+            InstanceState state,
+            ProcessTree tree,
+            Models models,
+            CurrentActor actor,
+            JdbcClient jdbc) {
         this.runtime = runtime;
         this.tasks = tasks;
         this.jobs = jobs;
@@ -87,7 +95,8 @@ class CatchUpTasks {
 
     /** The tokens of the main flow. */
     List<InstanceState.Token> otherTokens(String instance) {
-        List<String> catchUp = inTreeOf(instance).stream().map(OpenTask::execution).toList();
+        List<String> catchUp =
+                inTreeOf(instance).stream().map(OpenTask::execution).toList();
         return state.tokens(instance).stream()
                 .filter(it -> Collections.disjoint(it.executions(), catchUp))
                 .toList();
@@ -106,8 +115,13 @@ class CatchUpTasks {
     }
 
     private void open(String instance, FlowNode step) {
-        runtime.createProcessInstanceModification(instance).startBeforeActivity(step.getId()).execute();
-        Task task = tasks.createTaskQuery().processInstanceId(instance).taskDefinitionKey(step.getId()).singleResult();
+        runtime.createProcessInstanceModification(instance)
+                .startBeforeActivity(step.getId())
+                .execute();
+        Task task = tasks.createTaskQuery()
+                .processInstanceId(instance)
+                .taskDefinitionKey(step.getId())
+                .singleResult();
         tasks.setPriority(task.getId(), CatchUpBehavior.PRIORITY);
         // A timeout would send a second token down the main flow. Reminders stay.
         FlowGraph.boundaryEvents(step).stream()
@@ -125,22 +139,28 @@ class CatchUpTasks {
         }
         List<OpenTask> open = inTreeOf(task.processInstance());
         if (open.stream().anyMatch(it -> it.id().equals(task.id()))) {
-            if (open.stream().filter(it -> it.instance().equals(task.processInstance())).count() == 1) {
+            if (open.stream()
+                            .filter(it -> it.instance().equals(task.processInstance()))
+                            .count()
+                    == 1) {
                 openConditionalSteps(task.processInstance(), task.processDefinition());
             }
         } else if (!open.isEmpty() && leadsToDecision(task)) {
             throw StateMoved.slip(
                     "problem.migration.catch-up-first",
                     open.stream()
-                            .map(it -> models.labelIn( it.definition(), it.element(), LocaleContextHolder.getLocale()))
+                            .map(it -> models.labelIn(it.definition(), it.element(), LocaleContextHolder.getLocale()))
                             .collect(Collectors.joining("; ")));
         }
     }
 
     private boolean leadsToDecision(TaskRow task) {
-        List<SequenceFlow> flows = FlowGraph.outgoing(state.graph(task.processDefinition()).find(task.element()).orElseThrow());
+        List<SequenceFlow> flows = FlowGraph.outgoing(
+                state.graph(task.processDefinition()).find(task.element()).orElseThrow());
         return hasCondition(flows)
-                || FlowGraph.withoutWaiting(flows.stream().map(SequenceFlow::getTarget).toList()).stream()
+                || FlowGraph.withoutWaiting(
+                                flows.stream().map(SequenceFlow::getTarget).toList())
+                        .stream()
                         .filter(it -> !(it instanceof UserTask))
                         .anyMatch(it -> it instanceof CallActivity
                                 || it instanceof EndEvent
@@ -160,11 +180,16 @@ class CatchUpTasks {
         }
         runtime.removeVariable(instance, UNDECIDED);
         FlowGraph graph = state.graph(definition);
-        Set<String> visited = tree.withEarlierRounds(instance).stream().flatMap(it -> it.order().stream()).collect(Collectors.toSet());
-        Set<FlowNode> ahead = graph.from(graph.nodes(otherTokens(instance).stream().map(InstanceState.Token::element).toList()));
+        Set<String> visited = tree.withEarlierRounds(instance).stream()
+                .flatMap(it -> it.order().stream())
+                .collect(Collectors.toSet());
+        Set<FlowNode> ahead = graph.from(graph.nodes(
+                otherTokens(instance).stream().map(InstanceState.Token::element).toList()));
         actor.asProcess(() -> {
             Predicate<FlowNode> stop = it -> visited.contains(it.getId()) || ahead.contains(it);
-            open(instance, new Replay(graph.nodes(undecided), visited, List.of(), stop, state.facts(instance, definition)));
+            open(
+                    instance,
+                    new Replay(graph.nodes(undecided), visited, List.of(), stop, state.facts(instance, definition)));
             return true;
         });
     }

@@ -39,7 +39,15 @@ class DefinitionSwitch {
     private final JdbcClient jdbc;
     private final Clock clock;
 
-    DefinitionSwitch(RuntimeService runtime, ManagementService management, StuckJobs stuck, Models models, Trail trail, Trail.EngineHistory history, JdbcClient jdbc, Clock clock) {
+    DefinitionSwitch(
+            RuntimeService runtime,
+            ManagementService management,
+            StuckJobs stuck,
+            Models models,
+            Trail trail,
+            Trail.EngineHistory history,
+            JdbcClient jdbc,
+            Clock clock) {
         this.runtime = runtime;
         this.management = management;
         this.stuck = stuck;
@@ -52,7 +60,12 @@ class DefinitionSwitch {
 
     /** The ids of the elements that both definitions have, with the same type and in the same scope. */
     Set<String> mappedElements(RunningInstance instance) {
-        return runtime.createMigrationPlan(instance.definition(), instance.latest()).mapEqualActivities().build().getInstructions().stream()
+        return runtime
+                .createMigrationPlan(instance.definition(), instance.latest())
+                .mapEqualActivities()
+                .build()
+                .getInstructions()
+                .stream()
                 .map(MigrationInstruction::getSourceActivityId)
                 .collect(Collectors.toSet());
     }
@@ -106,10 +119,21 @@ class DefinitionSwitch {
 
     private void record(RunningInstance instance) {
         int version = models.version(instance.latest());
-        var row = new MigrationRecords.InstanceMigrated(UUID.randomUUID(), instance,
-                models.name(instance.process(), LocaleContextHolder.getLocale()), version, clock.instant().truncatedTo(ChronoUnit.MICROS));
-        jdbc.sql("INSERT INTO engine_migration (id, initiative, process, source, version, at) VALUES (?, ?, ?, ?, ?, ?)")
-                .params(row.id(), instance.initiative(), instance.id(), instance.definition(), version, Timestamp.from(row.at()))
+        var row = new MigrationRecords.InstanceMigrated(
+                UUID.randomUUID(),
+                instance,
+                models.name(instance.process(), LocaleContextHolder.getLocale()),
+                version,
+                clock.instant().truncatedTo(ChronoUnit.MICROS));
+        jdbc.sql(
+                        "INSERT INTO engine_migration (id, initiative, process, source, version, at) VALUES (?, ?, ?, ?, ?, ?)")
+                .params(
+                        row.id(),
+                        instance.initiative(),
+                        instance.id(),
+                        instance.definition(),
+                        version,
+                        Timestamp.from(row.at()))
                 .update();
         trail.record(MigrationRecords.INSTANCE.entry(MigrationRecords.MIGRATED, row));
         history.attach(HistoryValues.migrated(instance.root(), instance.id(), instance.latest(), version));

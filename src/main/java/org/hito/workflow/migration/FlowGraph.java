@@ -78,8 +78,11 @@ final class FlowGraph {
 
     /** The candidate that stands for a flow of another version: it has the same id, or else the same target or condition. */
     static Optional<SequenceFlow> counterpart(SequenceFlow flow, Collection<SequenceFlow> candidates) {
-        return Stream.<Function<SequenceFlow, String>>of(SequenceFlow::getId, it -> it.getTarget().getId(), FlowGraph::condition)
-                .map(key -> candidates.stream().filter(it -> key.apply(it).equals(key.apply(flow))).toList())
+        return Stream.<Function<SequenceFlow, String>>of(
+                        SequenceFlow::getId, it -> it.getTarget().getId(), FlowGraph::condition)
+                .map(key -> candidates.stream()
+                        .filter(it -> key.apply(it).equals(key.apply(flow)))
+                        .toList())
                 .filter(matches -> matches.size() == 1)
                 .map(matches -> matches.get(0))
                 .findFirst();

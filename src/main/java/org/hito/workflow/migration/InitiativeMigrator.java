@@ -34,7 +34,15 @@ public class InitiativeMigrator {
     private final MessageSource messages;
     private final CurrentActor actor;
 
-    InitiativeMigrator(RunningInstances instances, InstanceMigrator migrator, TaskChanges tasks, Initiatives initiatives, InitiativeLocks locks, Models models, MessageSource messages, CurrentActor actor) {
+    InitiativeMigrator(
+            RunningInstances instances,
+            InstanceMigrator migrator,
+            TaskChanges tasks,
+            Initiatives initiatives,
+            InitiativeLocks locks,
+            Models models,
+            MessageSource messages,
+            CurrentActor actor) {
         this.instances = instances;
         this.migrator = migrator;
         this.tasks = tasks;

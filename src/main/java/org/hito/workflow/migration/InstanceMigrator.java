@@ -14,7 +14,6 @@ import org.camunda.bpm.engine.runtime.ProcessInstanceModificationBuilder;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
-import org.camunda.bpm.model.bpmn.instance.InclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
@@ -43,7 +42,14 @@ class InstanceMigrator {
     private final ProcessTree tree;
     private final Models models;
 
-    InstanceMigrator(RuntimeService runtime, InstanceState state, DefinitionSwitch definitions, CatchUpTasks catchUp, StepWaivers waivers, ProcessTree tree, Models models) {
+    InstanceMigrator(
+            RuntimeService runtime,
+            InstanceState state,
+            DefinitionSwitch definitions,
+            CatchUpTasks catchUp,
+            StepWaivers waivers,
+            ProcessTree tree,
+            Models models) {
         this.runtime = runtime;
         this.state = state;
         this.definitions = definitions;
@@ -65,7 +71,8 @@ class InstanceMigrator {
     }
 
     private static boolean isDecision(FlowNode node) {
-        return node instanceof CallActivity || (node instanceof UserTask task && GATE_FORMS.contains(task.getCamundaFormRef()));
+        return node instanceof CallActivity
+                || (node instanceof UserTask task && GATE_FORMS.contains(task.getCamundaFormRef()));
     }
 
     /** One migration, with what it has read before changing anything. */
@@ -94,19 +101,28 @@ class InstanceMigrator {
         }
 
         void execute() {
-            List<String> current = catchUp.otherTokens(instance.id()).stream().map(Token::element).toList();
+            List<String> current = catchUp.otherTokens(instance.id()).stream()
+                    .map(Token::element)
+                    .toList();
             Set<String> mapped = definitions.mappedElements(instance);
             // What the old model has already left behind, such as a step that was waived, is not skipped a second time.
-            replay(source, instance.definition(), source.nodes(current)).skipped().forEach(it -> passed.add(it.getId()));
+            replay(source, instance.definition(), source.nodes(current))
+                    .skipped()
+                    .forEach(it -> passed.add(it.getId()));
 
             TokenMoves moves = new TokenMoves(source, target, visited, current, mapped);
             moves.noLongerParallel().ifPresent(it -> block("no-longer-parallel", it.getId()));
             cancelRemoved(mapped, moves);
-            definitions.execute(instance, mapped, source, target).forEach(it -> report(Kind.TIMER_CHANGED, it, "timer"));
+            definitions
+                    .execute(instance, mapped, source, target)
+                    .forEach(it -> report(Kind.TIMER_CHANGED, it, "timer"));
 
             Replay path = replay(target, instance.latest(), moves.positions());
             path.skipped().forEach(it -> skip(it, path.isConditional(it)));
-            List<FlowNode> starts = Stream.concat(moves.restarts().stream().filter(it -> !TokenMoves.isJoin(it)), refillJoins(moves, path).stream()).toList();
+            List<FlowNode> starts = Stream.concat(
+                            moves.restarts().stream().filter(it -> !TokenMoves.isJoin(it)),
+                            refillJoins(moves, path).stream())
+                    .toList();
             requireNoDecisionOnHold(moves);
             if (request.skipped() == SkippedSteps.CATCH_UP) {
                 catchUp.open(instance.id(), path);
@@ -117,14 +133,19 @@ class InstanceMigrator {
         /** Starts where the instance did, which for an imported initiative is not the start event. */
         private Replay replay(FlowGraph graph, String definition, List<FlowNode> positions) {
             Set<FlowNode> ahead = graph.from(positions);
-            FlowNode first = visited.contains(source.start().getId()) ? graph.start() : graph.find(visited.get(0)).orElseGet(graph::start);
+            FlowNode first = visited.contains(source.start().getId())
+                    ? graph.start()
+                    : graph.find(visited.get(0)).orElseGet(graph::start);
             return new Replay(List.of(first), passed, taken, ahead::contains, state.facts(instance.id(), definition));
         }
 
         private void cancelRemoved(Set<String> mapped, TokenMoves moves) {
             for (Token token : state.tokens(instance.id())) {
                 if (!mapped.contains(token.element())) {
-                    if (moves.positions().isEmpty() || source.find(token.element()).filter(InstanceMigrator::isDecision).isPresent()) {
+                    if (moves.positions().isEmpty()
+                            || source.find(token.element())
+                                    .filter(InstanceMigrator::isDecision)
+                                    .isPresent()) {
                         block("cannot-leave", token.element());
                     }
                     state.cancel(instance.id(), token);
@@ -137,7 +158,8 @@ class InstanceMigrator {
             if (isDecision(step)) {
                 block("decision-skipped", step.getId());
             }
-            if (step instanceof UserTask || (step instanceof ServiceTask service && service.getCamundaTopic() != null)) {
+            if (step instanceof UserTask
+                    || (step instanceof ServiceTask service && service.getCamundaTopic() != null)) {
                 boolean possible = CatchUpTasks.supports(step);
                 String text = conditional ? "skipped-conditional" : "skipped";
                 report(Kind.STEP_SKIPPED, step.getId(), possible ? text : "skipped-waived");
@@ -157,10 +179,14 @@ class InstanceMigrator {
             List<FlowNode> needed = new ArrayList<>();
             Map<FlowNode, Long> arrivals = path.arrivals().stream()
                     .map(SequenceFlow::getTarget)
-                    .filter(it -> TokenMoves.isJoin(it) && (it instanceof ParallelGateway || moves.positions().contains(it)))
+                    .filter(it -> TokenMoves.isJoin(it)
+                            && (it instanceof ParallelGateway
+                                    || moves.positions().contains(it)))
                     .collect(Collectors.groupingBy(it -> it, LinkedHashMap::new, Collectors.counting()));
             arrivals.forEach((join, count) -> {
-                List<Token> waiting = state.tokens(instance.id()).stream().filter(it -> it.element().equals(join.getId())).toList();
+                List<Token> waiting = state.tokens(instance.id()).stream()
+                        .filter(it -> it.element().equals(join.getId()))
+                        .toList();
                 if (waiting.size() != count || isComplete(join, moves)) {
                     waiting.forEach(it -> state.cancel(instance.id(), it));
                     needed.addAll(Collections.nCopies(join instanceof ParallelGateway ? count.intValue() : 1, join));
@@ -175,16 +201,21 @@ class InstanceMigrator {
 
         private void requireNoDecisionOnHold(TokenMoves moves) {
             List<FlowNode> moving = moves.positions().stream()
-                    .filter(it -> TokenMoves.isJoin(it) ? isComplete(it, moves) : moves.restarts().contains(it))
+                    .filter(it -> TokenMoves.isJoin(it)
+                            ? isComplete(it, moves)
+                            : moves.restarts().contains(it))
                     .toList();
-            if (request.onHold() && FlowGraph.withoutWaiting(moving).stream().anyMatch(it -> it instanceof CallActivity || it instanceof EndEvent)) {
+            if (request.onHold()
+                    && FlowGraph.withoutWaiting(moving).stream()
+                            .anyMatch(it -> it instanceof CallActivity || it instanceof EndEvent)) {
                 block("on-hold", instance.process());
             }
         }
 
         private void start(List<FlowNode> nodes) {
             if (!nodes.isEmpty()) {
-                ProcessInstanceModificationBuilder modification = runtime.createProcessInstanceModification(instance.id());
+                ProcessInstanceModificationBuilder modification =
+                        runtime.createProcessInstanceModification(instance.id());
                 nodes.forEach(it -> modification.startBeforeActivity(it.getId()));
                 modification.execute();
             }

@@ -35,13 +35,18 @@ class InstanceState {
     }
 
     List<Token> tokens(String instance) {
-        return tokensBelow(engine.getRuntimeService().getActivityInstance(instance)).toList();
+        return tokensBelow(engine.getRuntimeService().getActivityInstance(instance))
+                .toList();
     }
 
     private static Stream<Token> tokensBelow(ActivityInstance scope) {
         return Stream.of(scope.getChildActivityInstances())
-                .flatMap(it -> it.getChildActivityInstances().length == 0 || it.getActivityId().endsWith(MULTI_INSTANCE)
-                        ? Stream.of(new Token(it.getId(), it.getActivityId().replace(MULTI_INSTANCE, ""), List.of(it.getExecutionIds())))
+                .flatMap(it -> it.getChildActivityInstances().length == 0
+                                || it.getActivityId().endsWith(MULTI_INSTANCE)
+                        ? Stream.of(new Token(
+                                it.getId(),
+                                it.getActivityId().replace(MULTI_INSTANCE, ""),
+                                List.of(it.getExecutionIds())))
                         : tokensBelow(it));
     }
 
@@ -59,20 +64,25 @@ class InstanceState {
             @Override
             public Optional<Boolean> evaluate(String condition) {
                 return engine.getCommandExecutorTxRequired()
-                        .execute(context -> valueOf(condition, context.getExecutionManager().findExecutionById(instance)));
+                        .execute(context ->
+                                valueOf(condition, context.getExecutionManager().findExecutionById(instance)));
             }
 
             @Override
             public boolean asks(UserTask task, String field) {
                 return task.getLoopCharacteristics() == null
-                        && forms.of(definition, task.getCamundaFormRef()).schema().field(field).isPresent();
+                        && forms.of(definition, task.getCamundaFormRef())
+                                .schema()
+                                .field(field)
+                                .isPresent();
             }
         };
     }
 
     private Optional<Boolean> valueOf(String condition, ExecutionEntity instance) {
         try {
-            return Optional.of(Boolean.TRUE.equals(engine.getExpressionManager().createExpression(condition).getValue(instance)));
+            return Optional.of(Boolean.TRUE.equals(
+                    engine.getExpressionManager().createExpression(condition).getValue(instance)));
         } catch (ProcessEngineException unknownVariable) {
             return Optional.empty();
         }

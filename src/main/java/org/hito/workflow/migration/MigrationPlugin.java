@@ -1,12 +1,7 @@
 package org.hito.workflow.migration;
 
-import org.hito.workflow.engine.ParseListeners;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
 import org.camunda.bpm.engine.impl.bpmn.behavior.UserTaskActivityBehavior;
 import org.camunda.bpm.engine.impl.bpmn.parser.AbstractBpmnParseListener;
-import org.camunda.bpm.engine.impl.bpmn.parser.BpmnParseListener;
 import org.camunda.bpm.engine.impl.cfg.AbstractProcessEnginePlugin;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.impl.migration.instance.MigratingActivityInstance;
@@ -15,6 +10,7 @@ import org.camunda.bpm.engine.impl.migration.validation.instance.NoUnmappedLeafI
 import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
 import org.camunda.bpm.engine.impl.pvm.process.ScopeImpl;
 import org.camunda.bpm.engine.impl.util.xml.Element;
+import org.hito.workflow.engine.ParseListeners;
 import org.springframework.stereotype.Component;
 
 /** Prepares the engine for catch-up tasks, and for instances whose only open step the new model has removed. */

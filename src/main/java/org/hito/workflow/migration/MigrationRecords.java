@@ -15,12 +15,11 @@ class MigrationRecords implements RecordDeclaration {
     static final String MIGRATED = "initiative.process-migrated";
     static final String WAIVED = "initiative.step-waived";
 
-    
-
     record InstanceMigrated(UUID id, RunningInstance instance, String name, int version, Instant at) {}
 
     static final RecordType<InstanceMigrated> INSTANCE = RecordType.<InstanceMigrated>simple(
-                    "instance-migration", "engine_migration", it -> it.instance().initiative())
+                    "instance-migration", "engine_migration", it -> it.instance()
+                            .initiative())
             .readableBy(ReadRule.TEAM)
             .listedOn("/initiatives/{id}/diagram/times")
             .events(MIGRATED)
@@ -31,7 +30,8 @@ class MigrationRecords implements RecordDeclaration {
             .audited("migratedAt", "at", InstanceMigrated::at)
             .logged("name", InstanceMigrated::name);
 
-    static final RecordType<StepWaiver> WAIVER = RecordType.simple("step-waiver", "inbox_waiver", StepWaiver::initiative)
+    static final RecordType<StepWaiver> WAIVER = RecordType.simple(
+                    "step-waiver", "inbox_waiver", StepWaiver::initiative)
             .readableBy(ReadRule.READERS)
             .listedOn("/initiatives/{id}/migration")
             .events(WAIVED)

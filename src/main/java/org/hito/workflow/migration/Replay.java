@@ -51,7 +51,12 @@ final class Replay {
      * @param taken the flows that it took, in the model that it has followed
      * @param stop the elements before which the path ends
      */
-    Replay(Collection<FlowNode> from, Set<String> known, Collection<SequenceFlow> taken, Predicate<FlowNode> stop, Facts facts) {
+    Replay(
+            Collection<FlowNode> from,
+            Set<String> known,
+            Collection<SequenceFlow> taken,
+            Predicate<FlowNode> stop,
+            Facts facts) {
         this.known = Set.copyOf(known);
         this.taken = taken;
         this.stop = stop;
@@ -61,7 +66,9 @@ final class Replay {
 
     /** The elements on the path that the instance has not passed. */
     List<FlowNode> skipped() {
-        return reached.keySet().stream().filter(it -> !known.contains(it.getId())).toList();
+        return reached.keySet().stream()
+                .filter(it -> !known.contains(it.getId()))
+                .toList();
     }
 
     boolean isConditional(FlowNode node) {
@@ -102,15 +109,17 @@ final class Replay {
     }
 
     private List<SequenceFlow> chosen(FlowNode node, List<SequenceFlow> flows) {
-        if (!(node instanceof EventBasedGateway) && flows.stream().allMatch(it -> FlowGraph.condition(it).isEmpty())) {
+        if (!(node instanceof EventBasedGateway)
+                && flows.stream().allMatch(it -> FlowGraph.condition(it).isEmpty())) {
             return flows;
         }
         List<SequenceFlow> before = taken.stream()
                 .filter(it -> it.getSource().getId().equals(node.getId()))
                 .toList();
         List<SequenceFlow> chosen = new ArrayList<>(counterparts(before, flows));
-        List<SequenceFlow> settled =
-                chosen.isEmpty() ? List.of() : counterparts(before.get(0).getSource().getOutgoing(), flows);
+        List<SequenceFlow> settled = chosen.isEmpty()
+                ? List.of()
+                : counterparts(before.get(0).getSource().getOutgoing(), flows);
         String fallback = node.getAttributeValue("default");
         for (SequenceFlow flow : flows) {
             if (!settled.contains(flow) && !flow.getId().equals(fallback) && holds(flow)) {
@@ -123,7 +132,9 @@ final class Replay {
         if (!chosen.isEmpty()) {
             return chosen;
         }
-        return flows.stream().filter(it -> fallback == null || it.getId().equals(fallback)).toList();
+        return flows.stream()
+                .filter(it -> fallback == null || it.getId().equals(fallback))
+                .toList();
     }
 
     /** In doubt a step counts as required. */
@@ -133,15 +144,19 @@ final class Replay {
     }
 
     private static List<SequenceFlow> counterparts(Collection<SequenceFlow> old, List<SequenceFlow> flows) {
-        return old.stream().flatMap(it -> FlowGraph.counterpart(it, flows).stream()).toList();
+        return old.stream()
+                .flatMap(it -> FlowGraph.counterpart(it, flows).stream())
+                .toList();
     }
 
     /** Whether the condition reads a field of a skipped task, or the result of a table that follows such a task. */
     boolean needsMissingAnswer(SequenceFlow flow) {
-        List<String> names = NAME.matcher(FlowGraph.condition(flow)).results().map(MatchResult::group).toList();
-        return skipped().stream()
-                .dropWhile(it -> !(it instanceof UserTask))
-                .anyMatch(node -> names.stream().anyMatch(name -> node instanceof UserTask task
+        List<String> names = NAME.matcher(FlowGraph.condition(flow))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        return skipped().stream().dropWhile(it -> !(it instanceof UserTask)).anyMatch(node -> names.stream()
+                .anyMatch(name -> node instanceof UserTask task
                         ? facts.asks(task, name)
                         : node instanceof BusinessRuleTask rule && name.equals(rule.getCamundaResultVariable())));
     }

@@ -29,8 +29,9 @@ public class RunningInstances {
 
     /** The process versions on which initiatives have work in progress, apart from open votes. */
     public List<Usage> usage() {
-        return jdbc.sql("SELECT d.key_ AS process, d.id_ AS definition, d.deployment_id_ AS deployment, array_agg(v.text_) AS initiatives"
-                        + FROM + "WHERE d.key_ <> ALL (?) GROUP BY d.id_")
+        return jdbc.sql(
+                        "SELECT d.key_ AS process, d.id_ AS definition, d.deployment_id_ AS deployment, array_agg(v.text_) AS initiatives"
+                                + FROM + "WHERE d.key_ <> ALL (?) GROUP BY d.id_")
                 .param(RunningInstance.VOTES.toArray(String[]::new))
                 .query(Rows.of(Usage.class))
                 .list();
@@ -46,7 +47,8 @@ public class RunningInstances {
 
     /** The initiatives with work on one of these deployments, apart from open votes. */
     public Set<UUID> initiativesOn(Collection<String> deployments) {
-        return jdbc.sql("SELECT DISTINCT v.text_::uuid" + FROM + "WHERE d.deployment_id_ = ANY (?) AND d.key_ <> ALL (?)")
+        return jdbc.sql("SELECT DISTINCT v.text_::uuid" + FROM
+                        + "WHERE d.deployment_id_ = ANY (?) AND d.key_ <> ALL (?)")
                 .param(deployments.toArray(String[]::new))
                 .param(RunningInstance.VOTES.toArray(String[]::new))
                 .query(UUID.class)

@@ -29,7 +29,8 @@ public class StepWaivers {
 
     /** Oldest first. */
     public List<StepWaiver> of(UUID initiative) {
-        return ReadOnce.read(new OfInitiative(initiative), () -> jdbc.sql("SELECT * FROM inbox_waiver WHERE initiative = ? ORDER BY at, element, id")
+        return ReadOnce.read(new OfInitiative(initiative), () -> jdbc.sql(
+                        "SELECT * FROM inbox_waiver WHERE initiative = ? ORDER BY at, element, id")
                 .param(initiative)
                 .query(Rows.of(StepWaiver.class))
                 .list());
@@ -38,8 +39,13 @@ public class StepWaivers {
     private record OfInitiative(UUID id) {}
 
     void add(UUID initiative, FlowNode step, String grounds) {
-        StepWaiver it = new StepWaiver(UUID.randomUUID(), initiative, step.getId(),
-                Objects.requireNonNullElse(step.getName(), step.getId()), grounds, clock.instant().truncatedTo(ChronoUnit.MICROS));
+        StepWaiver it = new StepWaiver(
+                UUID.randomUUID(),
+                initiative,
+                step.getId(),
+                Objects.requireNonNullElse(step.getName(), step.getId()),
+                grounds,
+                clock.instant().truncatedTo(ChronoUnit.MICROS));
         jdbc.sql("INSERT INTO inbox_waiver (id, initiative, element, step, grounds, at) VALUES (?, ?, ?, ?, ?, ?)")
                 .params(it.id(), initiative, it.element(), it.step(), grounds, Timestamp.from(it.at()))
                 .update();

@@ -1,6 +1,5 @@
 package org.hito.workflow.migration;
 
-import org.hito.workflow.task.TaskProjection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.migration.MigrationChange.Kind;
 import org.hito.workflow.task.InboxTasks;
 import org.hito.workflow.task.TaskNames;
+import org.hito.workflow.task.TaskProjection;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.WhatFollows;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -37,7 +37,16 @@ class TaskChanges {
     private final JdbcClient jdbc;
     private final JsonMapper json;
 
-    TaskChanges(InboxTasks tasks, TaskProjection projection, CatchUpTasks catchUp, TaskNames names, WhatFollows.Doers holders, DeployedForms forms, Moments moments, JdbcClient jdbc, JsonMapper json) {
+    TaskChanges(
+            InboxTasks tasks,
+            TaskProjection projection,
+            CatchUpTasks catchUp,
+            TaskNames names,
+            WhatFollows.Doers holders,
+            DeployedForms forms,
+            Moments moments,
+            JdbcClient jdbc,
+            JsonMapper json) {
         this.tasks = tasks;
         this.projection = projection;
         this.catchUp = catchUp;
@@ -53,8 +62,14 @@ class TaskChanges {
     Map<String, OpenTask> snapshot(UUID initiative) {
         return tasks.openIn(initiative).stream()
                 .filter(it -> !RunningInstance.VOTES.contains(it.process()))
-                .collect(Collectors.toMap(TaskRow::id, it -> new OpenTask(it, names.of(it), holders.named(it),
-                        forms.of(it.processDefinition(), it.form()).schema(), draft(it))));
+                .collect(Collectors.toMap(
+                        TaskRow::id,
+                        it -> new OpenTask(
+                                it,
+                                names.of(it),
+                                holders.named(it),
+                                forms.of(it.processDefinition(), it.form()).schema(),
+                                draft(it))));
     }
 
     private Optional<ObjectNode> draft(TaskRow task) {
@@ -67,7 +82,8 @@ class TaskChanges {
     /** The engine calls no task listener during a migration. */
     void update(RunningInstance instance) {
         tasks.openIn(instance.initiative()).stream()
-                .filter(it -> it.processInstance().equals(instance.id()) && it.processDefinition().equals(instance.definition()))
+                .filter(it -> it.processInstance().equals(instance.id())
+                        && it.processDefinition().equals(instance.definition()))
                 .forEach(it -> projection.refresh(it.id()));
     }
 
@@ -83,8 +99,16 @@ class TaskChanges {
             }
         });
         after.forEach((id, task) -> {
-            if (!before.containsKey(id) && catchUp.inTreeOf(task.row.processInstance()).stream().noneMatch(it -> it.id().equals(id))) {
-                changes.add(Kind.TASK_ADDED, task.row.element(), "added", task.name, holders(task, changes), due(task, changes));
+            if (!before.containsKey(id)
+                    && catchUp.inTreeOf(task.row.processInstance()).stream()
+                            .noneMatch(it -> it.id().equals(id))) {
+                changes.add(
+                        Kind.TASK_ADDED,
+                        task.row.element(),
+                        "added",
+                        task.name,
+                        holders(task, changes),
+                        due(task, changes));
             }
         });
     }
@@ -95,7 +119,8 @@ class TaskChanges {
             changes.add(Kind.TASK_RENAMED, element, "renamed", old.name, now.name);
         }
         if (!old.holders.equals(now.holders)) {
-            changes.add(Kind.HOLDERS_CHANGED, element, "holders", now.name, holders(old, changes), holders(now, changes));
+            changes.add(
+                    Kind.HOLDERS_CHANGED, element, "holders", now.name, holders(old, changes), holders(now, changes));
         }
         if (!due(old, changes).equals(due(now, changes))) {
             changes.add(Kind.DUE_DATE_CHANGED, element, "due", now.name, due(old, changes), due(now, changes));
@@ -116,7 +141,9 @@ class TaskChanges {
 
     private ObjectNode carryOver(ObjectNode draft, OpenTask task) {
         ObjectNode carried = FormData.carriedOver(task.form, draft);
-        jdbc.sql("UPDATE inbox_draft SET data = ? WHERE task = ?").params(carried.toString(), task.row.id()).update();
+        jdbc.sql("UPDATE inbox_draft SET data = ? WHERE task = ?")
+                .params(carried.toString(), task.row.id())
+                .update();
         return carried;
     }
 

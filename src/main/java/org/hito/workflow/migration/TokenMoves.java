@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
-import org.camunda.bpm.model.bpmn.instance.Gateway;
 import org.camunda.bpm.model.bpmn.instance.InclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
@@ -35,7 +34,12 @@ final class TokenMoves {
         this.target = target;
         this.visited = visited;
         this.kept = target.nodes(current.stream().filter(mapped::contains).toList());
-        source.nodes(current.stream().filter(it -> !mapped.contains(it)).sorted().toList()).stream()
+        source
+                .nodes(current.stream()
+                        .filter(it -> !mapped.contains(it))
+                        .sorted()
+                        .toList())
+                .stream()
                 .sorted(Comparator.comparing(TokenMoves::isJoin))
                 .flatMap(it -> replacement(it, new HashSet<>()).stream())
                 .sorted(Comparator.comparing(it -> visited.contains(it.getId())))
@@ -55,7 +59,8 @@ final class TokenMoves {
     Optional<FlowNode> noLongerParallel() {
         return kept.stream()
                 .filter(later -> !isJoin(later))
-                .filter(later -> kept.stream().anyMatch(first -> target.precedes(first, later) && !source.precedes(old(first), old(later))))
+                .filter(later -> kept.stream()
+                        .anyMatch(first -> target.precedes(first, later) && !source.precedes(old(first), old(later))))
                 .findFirst();
     }
 
@@ -64,12 +69,15 @@ final class TokenMoves {
     }
 
     static boolean isJoin(FlowNode node) {
-        return (node instanceof ParallelGateway || node instanceof InclusiveGateway) && node.getIncoming().size() > 1;
+        return (node instanceof ParallelGateway || node instanceof InclusiveGateway)
+                && node.getIncoming().size() > 1;
     }
 
     /** A path gets no second token. */
     private void restart(FlowNode node) {
-        if (positions().stream().noneMatch(it -> it.equals(node) || target.precedes(it, node) || (!isJoin(it) && target.precedes(node, it)))) {
+        if (positions().stream()
+                .noneMatch(it ->
+                        it.equals(node) || target.precedes(it, node) || (!isJoin(it) && target.precedes(node, it)))) {
             restarts.add(node);
         }
     }
@@ -86,7 +94,8 @@ final class TokenMoves {
             return replacement(parent, seen);
         }
         return removed.getIncoming().stream()
-                .max(Comparator.comparing(it -> visited.lastIndexOf(it.getSource().getId())))
+                .max(Comparator.comparing(
+                        it -> visited.lastIndexOf(it.getSource().getId())))
                 .flatMap(flow -> target.find(flow.getSource().getId())
                         .map(previous -> after(previous, flow))
                         .orElseGet(() -> replacement(flow.getSource(), seen)));

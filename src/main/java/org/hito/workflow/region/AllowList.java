@@ -43,7 +43,6 @@ final class AllowList {
     private static final Set<String> CODE = Set.of(
             "scriptTask",
             "sendTask",
-            
             "language",
             "camunda.script",
             "camunda.resource",
@@ -69,9 +68,21 @@ final class AllowList {
 
     /** Some editors write out the defaults of the schema. */
     private static final Set<String> DEFAULTS = Set.of(
-            "expressionLanguage=http://www.w3.org/1999/XPath", "typeLanguage=http://www.w3.org/2001/XMLSchema", "isClosed=false", "processType=None",
-            "completionQuantity=1", "startQuantity=1", "isForCompensation=false", "implementation=##unspecified", "implementation=##WebService",
-            "parallelMultiple=false", "gatewayDirection=Unspecified", "eventGatewayType=Exclusive", "instantiate=false", "behavior=All", "textFormat=text/plain");
+            "expressionLanguage=http://www.w3.org/1999/XPath",
+            "typeLanguage=http://www.w3.org/2001/XMLSchema",
+            "isClosed=false",
+            "processType=None",
+            "completionQuantity=1",
+            "startQuantity=1",
+            "isForCompensation=false",
+            "implementation=##unspecified",
+            "implementation=##WebService",
+            "parallelMultiple=false",
+            "gatewayDirection=Unspecified",
+            "eventGatewayType=Exclusive",
+            "instantiate=false",
+            "behavior=All",
+            "textFormat=text/plain");
 
     private static final Properties ALLOWED = load();
 
@@ -88,12 +99,18 @@ final class AllowList {
     }
 
     /** @param ownVariables answers and table results, which only conditions may read */
-    static void check(String file, BpmnModelInstance model, Vocabulary vocabulary, Set<String> ownVariables, List<ModelFault> faults) {
+    static void check(
+            String file,
+            BpmnModelInstance model,
+            Vocabulary vocabulary,
+            Set<String> ownVariables,
+            List<ModelFault> faults) {
         Element root = ((Document) model.getDocument().getDomSource().getNode()).getDocumentElement();
         Expressions expressions =
                 new Expressions(vocabulary, declaredVariables(root).collect(Collectors.toSet()));
         Expressions conditions = new Expressions(
-                vocabulary, Stream.concat(declaredVariables(root), ownVariables.stream()).collect(Collectors.toSet()));
+                vocabulary,
+                Stream.concat(declaredVariables(root), ownVariables.stream()).collect(Collectors.toSet()));
         new AllowList(file, expressions, conditions, faults).element(root, "", true);
     }
 
@@ -133,7 +150,9 @@ final class AllowList {
     private void attribute(String element, Node attribute, String id, boolean warn) {
         String name = name(attribute);
         String value = attribute.getNodeValue().strip();
-        if (value.isEmpty() || DEFAULTS.contains(name + "=" + value) || name.equals("name") && !EVALUATED_TEXTS.contains(element)) {
+        if (value.isEmpty()
+                || DEFAULTS.contains(name + "=" + value)
+                || name.equals("name") && !EVALUATED_TEXTS.contains(element)) {
             return;
         }
         if (!List.of(("id name " + ALLOWED.getProperty(element, "")).split(" ")).contains(name)) {

@@ -43,9 +43,11 @@ public final class AssignmentCheck {
             }
             checkGroups(file, id, assignment.groups(), faults);
             if (!assignment.dueDate().isEmpty() && assignment.workingDays() == null) {
-                faults.add(ModelFault.warning(file, id, "due-date", assignment.dueDate(), TaskAssignment.MAX_WORKING_DAYS));
+                faults.add(ModelFault.warning(
+                        file, id, "due-date", assignment.dueDate(), TaskAssignment.MAX_WORKING_DAYS));
             }
-            if (GATE_DECISIONS.contains(assignment.form()) && !(assignment.includesDirector() && assignment.groups().size() == 1)) {
+            if (GATE_DECISIONS.contains(assignment.form())
+                    && !(assignment.includesDirector() && assignment.groups().size() == 1)) {
                 faults.add(ModelFault.warning(file, id, "gate-decider"));
             }
             if (followsHoldOrWithdrawal(task)) {
@@ -58,7 +60,8 @@ public final class AssignmentCheck {
     }
 
     /** Compares the user tasks with those of the shipped file, if there is one. The steps of creation can be assigned freely. */
-    static void checkFixedSteps(String file, BpmnModelInstance model, byte @Nullable [] shipped, List<ModelFault> faults) {
+    static void checkFixedSteps(
+            String file, BpmnModelInstance model, byte @Nullable [] shipped, List<ModelFault> faults) {
         String process = ModelFiles.id(file);
         boolean free = process.startsWith(MethodCheck.PHASE) || process.equals(MethodCheck.LIFE);
         BpmnModelInstance standard = shipped == null || free ? null : ProcessCheck.read(file, shipped, faults);
@@ -73,12 +76,15 @@ public final class AssignmentCheck {
     }
 
     /** The standard forms of the founding, the year and projects need the permissions of their standard roles. */
-    private static void checkTeamSteps(String file, BpmnModelInstance model, BpmnModelInstance standard, List<ModelFault> faults) {
+    private static void checkTeamSteps(
+            String file, BpmnModelInstance model, BpmnModelInstance standard, List<ModelFault> faults) {
         Map<String, Set<String>> rolesByForm = new HashMap<>();
         standard.getModelElementsByType(UserTask.class).stream()
                 .map(TaskAssignment::of)
                 .filter(it -> !GATE_DECISIONS.contains(it.form()))
-                .forEach(it -> rolesByForm.computeIfAbsent(it.form(), form -> new TreeSet<>()).addAll(it.groups()));
+                .forEach(it -> rolesByForm
+                        .computeIfAbsent(it.form(), form -> new TreeSet<>())
+                        .addAll(it.groups()));
         for (UserTask task : model.getModelElementsByType(UserTask.class)) {
             TaskAssignment assignment = TaskAssignment.of(task);
             Set<String> roles = rolesByForm.get(assignment.form());
@@ -88,7 +94,8 @@ public final class AssignmentCheck {
         }
     }
 
-    private static void checkUnchanged(String file, BpmnModelInstance model, BpmnModelInstance standard, List<ModelFault> faults) {
+    private static void checkUnchanged(
+            String file, BpmnModelInstance model, BpmnModelInstance standard, List<ModelFault> faults) {
         for (UserTask task : model.getModelElementsByType(UserTask.class)) {
             if (!(standard.getModelElementById(task.getId()) instanceof UserTask original)) {
                 faults.add(ModelFault.warning(file, task.getId(), "process-not-extensible"));
@@ -109,7 +116,8 @@ public final class AssignmentCheck {
         for (String group : groups) {
             if (!GROUP_KEY.matcher(group).matches()) {
                 faults.add(ModelFault.error(file, element, "group-key", group));
-            } else if (TaskAssignment.ROLES.contains(group) && !TaskAssignment.rolesIn(process).contains(group)) {
+            } else if (TaskAssignment.ROLES.contains(group)
+                    && !TaskAssignment.rolesIn(process).contains(group)) {
                 faults.add(ModelFault.notice(file, element, "role-not-held", group, roles(process)));
             }
         }
@@ -118,21 +126,23 @@ public final class AssignmentCheck {
     /** In the extensible processes, only a hold or a withdrawal starts a subprocess by a message. */
     private static boolean followsHoldOrWithdrawal(ModelElementInstance element) {
         return element.getParentElement() instanceof SubProcess parent
-                && (followsHoldOrWithdrawal(parent) || parent.getChildElementsByType(StartEvent.class).stream()
-                        .anyMatch(it -> !it.getChildElementsByType(MessageEventDefinition.class).isEmpty()));
+                && (followsHoldOrWithdrawal(parent)
+                        || parent.getChildElementsByType(StartEvent.class).stream()
+                                .anyMatch(it -> !it.getChildElementsByType(MessageEventDefinition.class)
+                                        .isEmpty()));
     }
 
     private static String roles(String process) {
         return String.join(", ", TaskAssignment.rolesIn(process));
     }
 
-    
-
     /** Notices about groups and people that are not available. They need the database, so they are not part of the main check. */
-    public static List<ModelFault> unavailable(Map<String, byte[]> files, Predicate<String> groupExists, Predicate<String> personExists) {
+    public static List<ModelFault> unavailable(
+            Map<String, byte[]> files, Predicate<String> groupExists, Predicate<String> personExists) {
         List<ModelFault> notices = new ArrayList<>();
         files.forEach((file, content) -> {
-            BpmnModelInstance model = file.endsWith(".bpmn") ? ProcessCheck.read(file, content, new ArrayList<>()) : null;
+            BpmnModelInstance model =
+                    file.endsWith(".bpmn") ? ProcessCheck.read(file, content, new ArrayList<>()) : null;
             if (model == null) {
                 return;
             }
@@ -147,7 +157,9 @@ public final class AssignmentCheck {
                     notices.add(ModelFault.notice(file, task.getId(), "person-unknown", assignment.person()));
                 }
             }
-            model.getModelElementsByType(ServiceTask.class).forEach(it -> checkGroups.accept(it.getId(), ReminderTask.of(it).recipients()));
+            model.getModelElementsByType(ServiceTask.class)
+                    .forEach(it ->
+                            checkGroups.accept(it.getId(), ReminderTask.of(it).recipients()));
         });
         return notices;
     }

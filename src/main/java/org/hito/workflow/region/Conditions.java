@@ -17,9 +17,11 @@ final class Conditions {
     /** Empty where the engine would fail, because the types do not match or the result is not a boolean. */
     static Optional<Boolean> evaluate(String condition, Map<String, Optional<Object>> variables) {
         SimpleContext context = new SimpleContext();
-        variables.forEach((name, value) -> context.setVariable(name, JUEL.createValueExpression(value.orElse(null), Object.class)));
+        variables.forEach((name, value) ->
+                context.setVariable(name, JUEL.createValueExpression(value.orElse(null), Object.class)));
         try {
-            Object result = JUEL.createValueExpression(context, condition, Object.class).getValue(context);
+            Object result =
+                    JUEL.createValueExpression(context, condition, Object.class).getValue(context);
             return result instanceof Boolean holds ? Optional.of(holds) : Optional.empty();
         } catch (ELException | ClassCastException mismatch) {
             return Optional.empty();

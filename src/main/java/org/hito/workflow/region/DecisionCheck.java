@@ -47,18 +47,26 @@ final class DecisionCheck {
         if (!id.equals(table.decision().getId())) {
             faults.add(ModelFault.error(file, "", "dmn-id", id));
         }
-        if (!String.valueOf(table.decision().getCamundaHistoryTimeToLiveString()).matches("\\d{1,9}|P\\d{1,9}D")) {
+        if (!String.valueOf(table.decision().getCamundaHistoryTimeToLiveString())
+                .matches("\\d{1,9}|P\\d{1,9}D")) {
             faults.add(ModelFault.error(file, id, "time-to-live"));
         }
         DmnAllowList.check(file, table, faults);
-        new DecisionCheck(file, table, standard == null ? null : DmnTable.read(standard).orElseThrow(), faults).check();
+        new DecisionCheck(
+                        file,
+                        table,
+                        standard == null ? null : DmnTable.read(standard).orElseThrow(),
+                        faults)
+                .check();
     }
 
     private void check() {
         if (!table.hasIds()) {
             faults.add(ModelFault.error(file, "", "dmn-unreadable"));
         }
-        if (table.rules().isEmpty() || table.rules().size() > MAX_RULES || table.inputs().size() > MAX_INPUTS) {
+        if (table.rules().isEmpty()
+                || table.rules().size() > MAX_RULES
+                || table.inputs().size() > MAX_INPUTS) {
             reportSize();
         } else if (shipped == null ? checkOwnColumns() : checkReplacement(shipped)) {
             IntStream.range(0, table.outputs().size()).forEach(this::checkOutputCells);
@@ -76,7 +84,9 @@ final class DecisionCheck {
         table.inputs().stream()
                 .filter(it -> !OwnVariables.NAME.matcher(it.name()).matches())
                 .forEach(it -> report(it.id(), "dmn-input", it.name()));
-        List<Column> untyped = table.columns().filter(it -> !DmnTable.TYPES.containsKey(it.type())).toList();
+        List<Column> untyped = table.columns()
+                .filter(it -> !DmnTable.TYPES.containsKey(it.type()))
+                .toList();
         untyped.forEach(it -> report(it.id(), "dmn-type", it.name()));
         return untyped.isEmpty();
     }
@@ -84,7 +94,10 @@ final class DecisionCheck {
     private boolean checkReplacement(DmnTable original) {
         List<String> columns = original.columns().map(Column::signature).toList();
         if (table.inputs().size() != original.inputs().size()
-                || !table.columns().map(Column::name).toList().equals(original.columns().map(Column::name).toList())) {
+                || !table.columns()
+                        .map(Column::name)
+                        .toList()
+                        .equals(original.columns().map(Column::name).toList())) {
             faults.add(ModelFault.error(file, "", "dmn-columns", String.join(", ", columns)));
             return false;
         }
@@ -132,8 +145,14 @@ final class DecisionCheck {
 
     private void checkRules() {
         List<Column> columns = (shipped == null ? table : shipped).inputs();
-        List<List<FeelCell>> cells = IntStream.range(0, columns.size()).mapToObj(it -> inputCells(columns.get(it), it)).toList();
-        if (cells.stream().flatMap(List::stream).mapToInt(it -> it.constants().size()).sum() > MAX_CONSTANTS) {
+        List<List<FeelCell>> cells = IntStream.range(0, columns.size())
+                .mapToObj(it -> inputCells(columns.get(it), it))
+                .toList();
+        if (cells.stream()
+                        .flatMap(List::stream)
+                        .mapToInt(it -> it.constants().size())
+                        .sum()
+                > MAX_CONSTANTS) {
             reportSize();
         } else if (cells.stream().allMatch(it -> it.size() == table.rules().size())) {
             checkCoverage(new RuleCoverage(table.rules().size(), columns, cells, shipped == null));
@@ -184,6 +203,7 @@ final class DecisionCheck {
 
     /** Earlier releases ran replacements without these checks, so a folder with such a replacement must still start. */
     private void report(String element, String key, Object... arguments) {
-        faults.add(new ModelFault(file, element, shipped == null ? Severity.ERROR : Severity.WARNING, key, List.of(arguments)));
+        faults.add(new ModelFault(
+                file, element, shipped == null ? Severity.ERROR : Severity.WARNING, key, List.of(arguments)));
     }
 }

@@ -14,25 +14,52 @@ import org.w3c.dom.Node;
 final class DmnAllowList {
 
     private static final Pattern DMN = Pattern.compile("https?://www\\.omg\\.org/spec/DMN/\\d+/(MODEL/|dmn\\d*\\.xsd)");
-    private static final Pattern FEEL = Pattern.compile("feel|https?://www\\.omg\\.org/spec/(FEEL/20140401|DMN/(20180521|20191111)/FEEL/)");
+    private static final Pattern FEEL =
+            Pattern.compile("feel|https?://www\\.omg\\.org/spec/(FEEL/20140401|DMN/(20180521|20191111)/FEEL/)");
     private static final Pattern METADATA = Pattern.compile(
             ".*/DMNDI/|http://bpmn\\.io/schema/dmn/biodi/.*|http://camunda\\.org/schema/modeler/1\\.0|http://www\\.w3\\.org/.*");
 
-    private static final Set<String> DRAWINGS =
-            Set.of("description", "inputData", "knowledgeSource", "authorityRequirement", "textAnnotation", "association");
+    private static final Set<String> DRAWINGS = Set.of(
+            "description", "inputData", "knowledgeSource", "authorityRequirement", "textAnnotation", "association");
 
     private static final Set<String> ELEMENTS = Set.of(
-            "definitions", "decision", "variable", "extensionElements", "informationRequirement", "requiredInput", "decisionTable",
-            "input", "inputExpression", "inputValues", "output", "outputValues", "rule", "inputEntry", "outputEntry", "text");
+            "definitions",
+            "decision",
+            "variable",
+            "extensionElements",
+            "informationRequirement",
+            "requiredInput",
+            "decisionTable",
+            "input",
+            "inputExpression",
+            "inputValues",
+            "output",
+            "outputValues",
+            "rule",
+            "inputEntry",
+            "outputEntry",
+            "text");
 
     private static final Set<String> ATTRIBUTES = Set.of(
-            "id", "name", "label", "namespace", "exporter", "exporterVersion", "historyTimeToLive", "versionTag", "diagramRelationId",
-            "href", "hitPolicy", "preferredOrientation", "typeRef");
+            "id",
+            "name",
+            "label",
+            "namespace",
+            "exporter",
+            "exporterVersion",
+            "historyTimeToLive",
+            "versionTag",
+            "diagramRelationId",
+            "href",
+            "hitPolicy",
+            "preferredOrientation",
+            "typeRef");
 
     private DmnAllowList() {}
 
     static void check(String file, DmnTable table, List<ModelFault> faults) {
-        Document document = (Document) table.decision().getModelInstance().getDocument().getDomSource().getNode();
+        Document document = (Document)
+                table.decision().getModelInstance().getDocument().getDomSource().getNode();
         check(file, document.getDocumentElement(), "", faults);
     }
 
@@ -62,6 +89,7 @@ final class DmnAllowList {
     }
 
     private static boolean isIn(Pattern namespace, Node node) {
-        return node.getNamespaceURI() != null && namespace.matcher(node.getNamespaceURI()).matches();
+        return node.getNamespaceURI() != null
+                && namespace.matcher(node.getNamespaceURI()).matches();
     }
 }

@@ -98,12 +98,14 @@ record DmnTable(Decision decision, HitPolicy hitPolicy, List<Column> inputs, Lis
     /** The schema makes these ids optional, but the engine refuses a table without them. */
     boolean hasIds() {
         return decision.getParentElement().getAttributeValue("id") != null
-                && Stream.concat(columns().map(Column::id), rules.stream().map(Rule::id)).noneMatch(String::isEmpty);
+                && Stream.concat(columns().map(Column::id), rules.stream().map(Rule::id))
+                        .noneMatch(String::isEmpty);
     }
 
     private boolean isRectangular() {
         return rules.stream()
-                .allMatch(it -> it.inputs().size() == inputs.size() && it.outputs().size() == outputs.size());
+                .allMatch(it ->
+                        it.inputs().size() == inputs.size() && it.outputs().size() == outputs.size());
     }
 
     private static DmnTable of(DecisionTable table) {
@@ -115,8 +117,12 @@ record DmnTable(Decision decision, HitPolicy hitPolicy, List<Column> inputs, Lis
                 table.getRules().stream()
                         .map(rule -> new Rule(
                                 Objects.toString(rule.getId(), ""),
-                                rule.getInputEntries().stream().map(it -> text(it.getText())).toList(),
-                                rule.getOutputEntries().stream().map(it -> text(it.getText())).toList()))
+                                rule.getInputEntries().stream()
+                                        .map(it -> text(it.getText()))
+                                        .toList(),
+                                rule.getOutputEntries().stream()
+                                        .map(it -> text(it.getText()))
+                                        .toList()))
                         .toList());
     }
 
@@ -125,7 +131,9 @@ record DmnTable(Decision decision, HitPolicy hitPolicy, List<Column> inputs, Lis
                 Objects.toString(input.getId(), ""),
                 text(input.getInputExpression().getText()),
                 Objects.toString(input.getInputExpression().getTypeRef(), ""),
-                input.getInputValues() == null ? "" : text(input.getInputValues().getText()));
+                input.getInputValues() == null
+                        ? ""
+                        : text(input.getInputValues().getText()));
     }
 
     private static Column output(Output output) {
@@ -133,7 +141,9 @@ record DmnTable(Decision decision, HitPolicy hitPolicy, List<Column> inputs, Lis
                 Objects.toString(output.getId(), ""),
                 Objects.toString(output.getName(), ""),
                 Objects.toString(output.getTypeRef(), ""),
-                output.getOutputValues() == null ? "" : text(output.getOutputValues().getText()));
+                output.getOutputValues() == null
+                        ? ""
+                        : text(output.getOutputValues().getText()));
     }
 
     private static String text(@Nullable Text text) {

@@ -35,7 +35,8 @@ final class EngineParse extends StandaloneProcessEngineConfiguration {
         } catch (ParseException rejected) {
             return rejected.getResorceReports().stream()
                     .flatMap(it -> it.getErrors().stream())
-                    .map(it -> ModelFault.error(file, Objects.toString(it.getMainElementId(), ""), "engine", it.getMessage()))
+                    .map(it -> ModelFault.error(
+                            file, Objects.toString(it.getMainElementId(), ""), "engine", it.getMessage()))
                     .toList();
         } catch (RuntimeException rejected) {
             return List.of(ModelFault.error(file, "", "engine", String.valueOf(rejected.getMessage())));

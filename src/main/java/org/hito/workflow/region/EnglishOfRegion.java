@@ -71,15 +71,13 @@ public final class EnglishOfRegion {
     /** English that no text of the region asks for is a mistyped key. */
     static void check(SortedMap<String, byte[]> region, SortedMap<String, byte[]> all, List<ModelFault> faults) {
         if (given(region).isEmpty()) {
- return;
- }
- Map<String, String> known = new EnglishOfRegion(all).spanish;
+            return;
+        }
+        Map<String, String> known = new EnglishOfRegion(all).spanish;
         given(region).keySet().stream()
                 .filter(it -> !known.containsKey(it))
                 .sorted()
-                .forEach(
-                        it -> faults.add(
-                                ModelFault.error("i18n", it, "translation-key")));
+                .forEach(it -> faults.add(ModelFault.error("i18n", it, "translation-key")));
     }
 
     private void model(byte[] content) {

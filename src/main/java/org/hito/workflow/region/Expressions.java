@@ -1,6 +1,5 @@
 package org.hito.workflow.region;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -9,6 +8,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The expressions that a model may contain: those of the released models, and conditions in a closed grammar. */
 final class Expressions {
@@ -65,17 +65,25 @@ final class Expressions {
 
     /** The variables that the expressions in a text read. Calls of Hito's beans read none. */
     static Set<String> variablesIn(String text) {
-        return EMBEDDED.matcher(text).results()
-                .map(it -> TOKEN.matcher(it.group()).results().map(MatchResult::group).toList())
+        return EMBEDDED.matcher(text)
+                .results()
+                .map(it -> TOKEN.matcher(it.group())
+                        .results()
+                        .map(MatchResult::group)
+                        .toList())
                 .filter(it -> !it.contains("."))
                 .flatMap(List::stream)
-                .filter(it -> it.matches("\\w+") && operator(it).isEmpty() && !CONSTANT.matcher(it).matches())
+                .filter(it -> it.matches("\\w+")
+                        && operator(it).isEmpty()
+                        && !CONSTANT.matcher(it).matches())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** The constants of a condition, without quotes. */
     static Stream<String> constantsIn(String condition) {
-        return TOKEN.matcher(condition).results().map(MatchResult::group)
+        return TOKEN.matcher(condition)
+                .results()
+                .map(MatchResult::group)
                 .filter(CONSTANT.asMatchPredicate())
                 .map(it -> it.replaceAll("^['\"]|['\"]$", ""));
     }

@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.springframework.util.StringUtils;
 
 /** Checks that each of a chamber's new files has a unique name and that a process uses it. */
 final class FileCheck {
@@ -17,12 +16,15 @@ final class FileCheck {
                 .map(it -> new String(it.getValue(), StandardCharsets.UTF_8).replace('\'', '"'))
                 .collect(Collectors.joining());
         for (String file : all.keySet()) {
-            if (shipped.containsKey(file) || faults.stream().anyMatch(it -> it.file().equals(file))) {
+            if (shipped.containsKey(file)
+                    || faults.stream().anyMatch(it -> it.file().equals(file))) {
                 continue;
             }
             String name = file.substring(file.lastIndexOf('/') + 1);
             String reference = "=\"" + ModelFiles.id(file) + "\"";
-            List<String> twins = all.keySet().stream().filter(it -> it.endsWith("/" + name) && !it.equals(file)).toList();
+            List<String> twins = all.keySet().stream()
+                    .filter(it -> it.endsWith("/" + name) && !it.equals(file))
+                    .toList();
             if (!twins.isEmpty()) {
                 faults.add(ModelFault.error(file, "", "name-taken", twins.get(0)));
             } else if (name.endsWith(".form") && !models.contains("formRef" + reference)

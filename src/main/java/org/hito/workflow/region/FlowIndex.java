@@ -38,18 +38,29 @@ final class FlowIndex {
 
     FlowIndex(BpmnModelInstance model) {
         List<Flow> flows = model.getModelElementsByType(SequenceFlow.class).stream()
-                .map(it -> new Flow(it.getId(), it.getSource().getId(), it.getTarget().getId(), Graph.condition(it),
+                .map(it -> new Flow(
+                        it.getId(),
+                        it.getSource().getId(),
+                        it.getTarget().getId(),
+                        Graph.condition(it),
                         it.getId().equals(it.getSource().getAttributeValue("default"))))
                 .toList();
         for (FlowNode node : model.getModelElementsByType(FlowNode.class)) {
             String id = node.getId();
-            nodes.put(id, new Node(id, scope(node), node,
-                    flows.stream().filter(it -> it.source().equals(id)).toList(),
-                    flows.stream().filter(it -> it.target().equals(id)).count()));
+            nodes.put(
+                    id,
+                    new Node(
+                            id,
+                            scope(node),
+                            node,
+                            flows.stream().filter(it -> it.source().equals(id)).toList(),
+                            flows.stream().filter(it -> it.target().equals(id)).count()));
         }
         List<Trigger> all = nodes.values().stream().flatMap(FlowIndex::trigger).toList();
         triggers = nodes.keySet().stream().collect(Collectors.toMap(id -> id, id -> all.stream()
-                .filter(it -> isWithin(id, it.host()) && !(node(it.event()).element() instanceof StartEvent && isWithin(id, node(it.event()).scope())))
+                .filter(it -> isWithin(id, it.host())
+                        && !(node(it.event()).element() instanceof StartEvent
+                                && isWithin(id, node(it.event()).scope())))
                 .toList()));
     }
 
@@ -61,7 +72,9 @@ final class FlowIndex {
         if (node.element() instanceof BoundaryEvent event) {
             return Stream.of(new Trigger(node.id(), event.getAttachedTo().getId(), event.cancelActivity()));
         }
-        if (node.element() instanceof StartEvent event && event.getParentElement() instanceof SubProcess parent && parent.triggeredByEvent()) {
+        if (node.element() instanceof StartEvent event
+                && event.getParentElement() instanceof SubProcess parent
+                && parent.triggeredByEvent()) {
             return Stream.of(new Trigger(node.id(), scope(parent), event.isInterrupting()));
         }
         return Stream.empty();
@@ -105,13 +118,19 @@ final class FlowIndex {
         Set<String> seen = new HashSet<>();
         Deque<Node> pending = new ArrayDeque<>(List.of(node(id)));
         while (!pending.isEmpty()) {
-            successors(pending.pop()).filter(seen::add).map(this::node).filter(stop.negate()).forEach(pending::push);
+            successors(pending.pop())
+                    .filter(seen::add)
+                    .map(this::node)
+                    .filter(stop.negate())
+                    .forEach(pending::push);
         }
         return seen;
     }
 
     private Stream<String> successors(Node node) {
-        Stream<String> next = node.element() instanceof SubProcess ? starts(node.id()).stream() : exits(node).stream().map(Flow::target);
+        Stream<String> next = node.element() instanceof SubProcess
+                ? starts(node.id()).stream()
+                : exits(node).stream().map(Flow::target);
         return Stream.concat(next, triggers(node.id()).stream().map(Trigger::event));
     }
 

@@ -1,8 +1,5 @@
 package org.hito.workflow.region;
 
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.JsonNode;
-import org.springframework.util.StringUtils;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +14,9 @@ import org.hito.form.FormSchema;
 import org.hito.form.FormSchemaRefused;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+import org.springframework.util.StringUtils;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Holds a form to what Hito shows and reads: what comes with Hito is read by name, in reports and in later forms. */
 final class FormCheck {
@@ -63,12 +63,16 @@ final class FormCheck {
 
     /** Only Hito's own forms have code that fills a list of options. An empty optional list did no harm in earlier releases. */
     private void unfilledChoices(String file, FormSchema form, byte @Nullable [] standard) {
-        List<JsonNode> filled = standard == null ? List.of() : JsonMapper.shared().readTree(standard).findValues("valuesKey");
+        List<JsonNode> filled = standard == null
+                ? List.of()
+                : JsonMapper.shared().readTree(standard).findValues("valuesKey");
         for (JsonNode choice : form.json().findParents("valuesKey")) {
             if (!filled.contains(choice.path("valuesKey"))) {
                 String key = choice.path("key").asString("");
-                faults.add(choice.path("validate").path("required").asBoolean(false)
-                        ? ModelFault.error(file, key, "options-unfilled") : ModelFault.warning(file, key, "options-unfilled"));
+                faults.add(
+                        choice.path("validate").path("required").asBoolean(false)
+                                ? ModelFault.error(file, key, "options-unfilled")
+                                : ModelFault.warning(file, key, "options-unfilled"));
             }
         }
     }
@@ -81,8 +85,11 @@ final class FormCheck {
             if (kept == null && !released.isAddedLater(file, path)) {
                 faults.add(ModelFault.error(file, path, "field-removed"));
             } else if (kept != null && kept.type() != field.type()) {
-                faults.add(ModelFault.error(file, path, "field-type", field.type().camundaName()));
-            } else if (kept != null && becameOptional(field, kept) && NeededAnswers.includes(record(standard.id()), field)) {
+                faults.add(
+                        ModelFault.error(file, path, "field-type", field.type().camundaName()));
+            } else if (kept != null
+                    && becameOptional(field, kept)
+                    && NeededAnswers.includes(record(standard.id()), field)) {
                 faults.add(ModelFault.warning(file, path, "field-needed", kept.label()));
             }
         });
@@ -94,7 +101,8 @@ final class FormCheck {
     }
 
     private static boolean becameOptional(FormField before, FormField now) {
-        return before.required() && (!now.required() || (before.hide().isEmpty() && now.hide().isPresent()));
+        return before.required()
+                && (!now.required() || (before.hide().isEmpty() && now.hide().isPresent()));
     }
 
     static Map<String, FormField> answers(List<FormField> fields, Map<String, FormField> found) {
@@ -108,9 +116,6 @@ final class FormCheck {
     }
 
     private static String record(String form) {
-        return Arrays.stream(form.split("-"))
-                        .map(StringUtils::capitalize)
-                        .collect(Collectors.joining())
-                + "Form";
+        return Arrays.stream(form.split("-")).map(StringUtils::capitalize).collect(Collectors.joining()) + "Form";
     }
 }

@@ -79,35 +79,43 @@ final class LogicCheck {
                 faults.add(ModelFault.error(file, task.getId(), "answer-unreadable", key));
             } else if (!keys(file, task, shipped).contains(key)) {
                 // Where the shipped model reads the name too, the condition works: it gets Hito's value.
-                faults.add(isReadByShippedModel(file, key)
-                        ? ModelFault.warning(file, task.getId(), "answer-reserved", key)
-                        : ModelFault.error(file, task.getId(), "answer-reserved", key));
+                faults.add(
+                        isReadByShippedModel(file, key)
+                                ? ModelFault.warning(file, task.getId(), "answer-reserved", key)
+                                : ModelFault.error(file, task.getId(), "answer-reserved", key));
             }
         }
     }
 
     private static List<String> keys(String file, UserTask task, Map<String, byte[]> files) {
-        return FormField.flatten(OwnVariables.fields(file, task, files)).stream().map(FormField::key).toList();
+        return FormField.flatten(OwnVariables.fields(file, task, files)).stream()
+                .map(FormField::key)
+                .toList();
     }
 
     private boolean isReadByShippedModel(String file, String name) {
         byte[] content = shipped.get(file);
         return content != null
-                && OwnVariables.namesInConditions(Bpmn.readModelFromStream(new ByteArrayInputStream(content))).contains(name);
+                && OwnVariables.namesInConditions(Bpmn.readModelFromStream(new ByteArrayInputStream(content)))
+                        .contains(name);
     }
 
     private void ruleTask(String file, BusinessRuleTask task, OwnVariables own) {
         String decision = task.getCamundaDecisionRef();
         String delegate = task.getCamundaDelegateExpression();
         if (decision == null && delegate != null) {
-            if (!vocabulary.expressions().contains(delegate) || !delegate.endsWith("Delegate}") || task.getCamundaResultVariable() != null) {
+            if (!vocabulary.expressions().contains(delegate)
+                    || !delegate.endsWith("Delegate}")
+                    || task.getCamundaResultVariable() != null) {
                 reject(file, task, "delegate", delegate);
             }
             return;
         }
         String name = "/" + decision + ".dmn";
         usedTables.add(name);
-        if (decision == null || delegate != null || all.keySet().stream().noneMatch(it -> it.endsWith(name) && !shipped.containsKey(it))) {
+        if (decision == null
+                || delegate != null
+                || all.keySet().stream().noneMatch(it -> it.endsWith(name) && !shipped.containsKey(it))) {
             reject(file, task, "rule-table", Objects.toString(decision, ""));
             return;
         }
@@ -118,30 +126,40 @@ final class LogicCheck {
             reject(file, task, "rule-mapping");
         }
         String result = Objects.toString(task.getCamundaResultVariable(), "");
-        if (!own.isFree(result) || !own.formsAsking(result).isEmpty() || own.readBy(task.getId()).contains(result)) {
+        if (!own.isFree(result)
+                || !own.formsAsking(result).isEmpty()
+                || own.readBy(task.getId()).contains(result)) {
             reject(file, task, "rule-result", result);
         } else {
-            DmnTable.find(decision, all).ifPresent(table ->
-                    IntStream.range(0, table.inputs().size()).forEach(it -> input(file, task, own, table, it)));
+            DmnTable.find(decision, all)
+                    .ifPresent(table ->
+                            IntStream.range(0, table.inputs().size()).forEach(it -> input(file, task, own, table, it)));
         }
     }
 
     private void input(String file, BusinessRuleTask task, OwnVariables own, DmnTable table, int index) {
         DmnTable.Column column = table.inputs().get(index);
         List<Variable> sources = own.named(column.name());
-        Kind kind = sources.isEmpty() ? TABLE_INPUTS.get(column.name()) : sources.get(0).kind();
+        Kind kind = sources.isEmpty()
+                ? TABLE_INPUTS.get(column.name())
+                : sources.get(0).kind();
         if (kind == null) {
             reject(file, task, "rule-input", column.name(), String.join(", ", new TreeSet<>(TABLE_INPUTS.keySet())));
         } else if (column.kind() != (kind == Kind.CHOICE ? Kind.TEXT : kind)) {
             reject(file, task, "rule-input-type", column.name(), typeOf(kind));
         } else if (kind == Kind.CHOICE) {
-            List<String> options = sources.stream().flatMap(it -> it.values().stream()).map(String::valueOf).distinct().toList();
+            List<String> options = sources.stream()
+                    .flatMap(it -> it.values().stream())
+                    .map(String::valueOf)
+                    .distinct()
+                    .toList();
             table.rules().stream()
                     .flatMap(it -> FeelCell.parse(it.inputs().get(index), kind).stream())
                     .flatMap(it -> it.constants().stream().map(String::valueOf))
                     .filter(it -> !options.contains(it))
                     .findFirst()
-                    .ifPresent(it -> reject(file, task, "rule-input-value", column.name(), it, String.join(", ", options)));
+                    .ifPresent(it ->
+                            reject(file, task, "rule-input-value", column.name(), it, String.join(", ", options)));
         }
     }
 
@@ -160,7 +178,9 @@ final class LogicCheck {
             if (!topic.isEmpty()) {
                 faults.add(ModelFault.warning(file, task.getId(), "external-task"));
             }
-        } else if (task.getCamundaType().equals("external") && task.getCamundaDelegateExpression() == null && topic.matches("[\\w.:-]{1,100}")) {
+        } else if (task.getCamundaType().equals("external")
+                && task.getCamundaDelegateExpression() == null
+                && topic.matches("[\\w.:-]{1,100}")) {
             faults.add(ModelFault.notice(file, task.getId(), "external-waits", topic));
         } else {
             reject(file, task, "external-task");

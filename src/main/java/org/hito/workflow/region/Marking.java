@@ -29,7 +29,9 @@ record Marking(List<String> tokens, Map<String, Optional<Object>> variables, Res
         }
 
         boolean isNotApproved() {
-            return value("resolution").filter(it -> it.equals("RETURNED") || it.equals("REJECTED")).isPresent();
+            return value("resolution")
+                    .filter(it -> it.equals("RETURNED") || it.equals("REJECTED"))
+                    .isPresent();
         }
 
         /** The values that conditions choose by, in parentheses; empty if there are none. */
@@ -52,7 +54,8 @@ record Marking(List<String> tokens, Map<String, Optional<Object>> variables, Res
     }
 
     Marking plus(Collection<String> elements) {
-        return new Marking(Stream.concat(tokens.stream(), elements.stream()).sorted().toList(), variables, last, branch);
+        return new Marking(
+                Stream.concat(tokens.stream(), elements.stream()).sorted().toList(), variables, last, branch);
     }
 
     Marking minus(String element) {

@@ -1,6 +1,5 @@
 package org.hito.workflow.region;
 
-import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,6 +8,7 @@ import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 
@@ -76,25 +76,28 @@ final class MethodCheck {
                             it -> isPhase(it) && !it.equals(phase) || it.getId().equals(OPERATION))) {
                 refuse(phase, "council-gate", COUNCIL);
             }
-            
         }
         Predicate<FlowNode> funding = it -> calls(it, FUNDED);
         graph.reached(graph.start(), funding).stream()
                 .filter(it -> calls(it, "phase-implementation") || it.getId().equals(OPERATION))
-                .forEach(it ->
-                        refuse(it, "funding", FUNDED));
+                .forEach(it -> refuse(it, "funding", FUNDED));
     }
 
     private void phase(String id) {
-        must(SUBMISSION, EndEvent.class::isInstance); must("ServiceTask_CompileDossier", EndEvent.class::isInstance);
+        must(SUBMISSION, EndEvent.class::isInstance);
+        must("ServiceTask_CompileDossier", EndEvent.class::isInstance);
         if (CHECKS.containsKey(id)) {
             must(CHECKS.get(id), it -> it.getId().equals(SUBMISSION));
         }
         if (id.equals(FUNDED)) {
             // Only the simulation can tell whether parallel branches wait for each other.
-boolean past =
-                    graph.reached(List.of(graph.start()), it -> it.getId().equals(FUNDING) || it instanceof ParallelGateway, it -> !isAgain(it)).stream()
-                            .anyMatch(it -> it.getId().equals(SUBMISSION));
+            boolean past = graph
+                    .reached(
+                            List.of(graph.start()),
+                            it -> it.getId().equals(FUNDING) || it instanceof ParallelGateway,
+                            it -> !isAgain(it))
+                    .stream()
+                    .anyMatch(it -> it.getId().equals(SUBMISSION));
             if (past) {
                 refuse(null, "funding", FUNDING);
             }
@@ -105,9 +108,7 @@ boolean past =
                 .anyMatch(it -> graph.reached(it.getTarget(), node -> false).stream()
                         .anyMatch(node -> node.getId().equals(SUBMISSION)));
         if (!back) {
-            refuse(
-                    null,
-                    "resubmission", "${round > 1}", SUBMISSION);
+            refuse(null, "resubmission", "${round > 1}", SUBMISSION);
         }
     }
 

@@ -1,8 +1,8 @@
 package org.hito.workflow.region;
 
-import org.hito.form.SchemaReason;
 import java.util.List;
 import java.util.Locale;
+import org.hito.form.SchemaReason;
 import org.springframework.context.MessageSource;
 import org.springframework.context.support.ResourceBundleMessageSource;
 
@@ -48,22 +48,31 @@ public record ModelFault(String file, String element, Severity severity, String 
     }
 
     ModelFault asWarning() {
- return new ModelFault(file, element, Severity.WARNING, key, arguments);
- }
+        return new ModelFault(file, element, Severity.WARNING, key, arguments);
+    }
 
- /** What is wrong and how to fix it. */
+    /** What is wrong and how to fix it. */
     public String message(Locale locale) {
         return MESSAGES.getMessage("model-check." + key, arguments.toArray(), locale);
     }
 
     @Override
     public String toString() {
-        return file + (element.isEmpty() ? "" : ", " + element) + (warning() ? ": warning: " : ": ") + message(Locale.ENGLISH);
+        return file
+                + (element.isEmpty() ? "" : ", " + element)
+                + (warning() ? ": warning: " : ": ")
+                + message(Locale.ENGLISH);
     }
 
     private static MessageSource messages() {
         ResourceBundleMessageSource source = new ResourceBundleMessageSource();
-        source.setBasenames(SchemaReason.BUNDLE, "i18n/model-check", "i18n/model-check-logic", "i18n/model-check-steps", "i18n/model-check-method", "i18n/model-check-files");
+        source.setBasenames(
+                SchemaReason.BUNDLE,
+                "i18n/model-check",
+                "i18n/model-check-logic",
+                "i18n/model-check-steps",
+                "i18n/model-check-method",
+                "i18n/model-check-files");
         source.setDefaultEncoding("UTF-8");
         source.setFallbackToSystemLocale(false);
         return source;

@@ -6,9 +6,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.hito.form.FormField;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
-import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 
 /** Finds out from a form's record which answers Hito's code cannot do without. */
 final class NeededAnswers {
@@ -25,12 +25,14 @@ final class NeededAnswers {
         return recordsNamed(recordName)
                 .flatMap(it -> components(it, field.path()))
                 .filter(it -> it.getType() != boolean.class)
-                .anyMatch(it -> field.hide().isPresent() || !it.getAnnotatedType().isAnnotationPresent(Nullable.class));
+                .anyMatch(
+                        it -> field.hide().isPresent() || !it.getAnnotatedType().isAnnotationPresent(Nullable.class));
     }
 
     private static Stream<RecordComponent> components(Class<?> type, String path) {
         String[] keys = path.split("\\.", 2);
-        return Stream.ofNullable(type.getRecordComponents()).flatMap(Arrays::stream)
+        return Stream.ofNullable(type.getRecordComponents())
+                .flatMap(Arrays::stream)
                 .filter(it -> it.getName().equals(keys[0]))
                 .flatMap(it -> keys.length == 1 ? Stream.of(it) : components(rowType(it), keys[1]));
     }
@@ -44,6 +46,7 @@ final class NeededAnswers {
         scanner.setResourcePattern("**/" + name + ".class");
         scanner.addIncludeFilter((reader, factory) -> true);
         return scanner.findCandidateComponents("org.hito").stream()
-                .map(it -> ClassUtils.resolveClassName(Objects.requireNonNull(it.getBeanClassName()), NeededAnswers.class.getClassLoader()));
+                .map(it -> ClassUtils.resolveClassName(
+                        Objects.requireNonNull(it.getBeanClassName()), NeededAnswers.class.getClassLoader()));
     }
 }

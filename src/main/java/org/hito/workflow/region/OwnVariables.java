@@ -121,7 +121,8 @@ public final class OwnVariables {
 
     public List<String> formsAsking(String name) {
         return byForm.entrySet().stream()
-                .filter(form -> form.getValue().stream().anyMatch(it -> it.name().equals(name)))
+                .filter(form ->
+                        form.getValue().stream().anyMatch(it -> it.name().equals(name)))
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -132,7 +133,9 @@ public final class OwnVariables {
 
     /** The answers of a form that a condition or table could read. */
     public static List<Variable> readableAnswers(FormSchema form) {
-        return answersIn(form.fields(), false).filter(it -> isUnreserved(it.name())).toList();
+        return answersIn(form.fields(), false)
+                .filter(it -> isUnreserved(it.name()))
+                .toList();
     }
 
     /** Conditions compare a BigDecimal including its scale, so numbers reach them as Long or Double. */
@@ -153,9 +156,7 @@ public final class OwnVariables {
     }
 
     private static boolean isUnreserved(String name) {
-        return NAME.matcher(name).matches()
-                && !BUILT_IN.matcher(name).matches()
-                && !RELEASED.contains(name);
+        return NAME.matcher(name).matches() && !BUILT_IN.matcher(name).matches() && !RELEASED.contains(name);
     }
 
     static Set<String> namesInConditions(BpmnModelInstance model) {
@@ -171,7 +172,8 @@ public final class OwnVariables {
         try {
             return content == null
                     ? List.of()
-                    : editable(FormSchema.read(path, new String(content, StandardCharsets.UTF_8)).fields());
+                    : editable(FormSchema.read(path, new String(content, StandardCharsets.UTF_8))
+                            .fields());
         } catch (FormSchemaRefused invalid) {
             return List.of();
         }
@@ -235,7 +237,8 @@ public final class OwnVariables {
             return Optional.of(
                     new Variable(field.key(), Kind.BOOLEAN, optional ? List.of(true, false) : List.of(true), false));
         }
-        List<Object> options = field.options().stream().<Object>map(FormOption::value).toList();
+        List<Object> options =
+                field.options().stream().<Object>map(FormOption::value).toList();
         Kind kind =
                 switch (field.type()) {
                     case NUMBER -> Kind.NUMBER;
@@ -250,7 +253,9 @@ public final class OwnVariables {
     }
 
     private static Stream<String> namesIn(String expression) {
-        return NAME.matcher(QUOTED.matcher(expression).replaceAll(" ")).results().map(MatchResult::group);
+        return NAME.matcher(QUOTED.matcher(expression).replaceAll(" "))
+                .results()
+                .map(MatchResult::group);
     }
 
     private static Set<String> releasedNames() {

@@ -1,6 +1,5 @@
 package org.hito.workflow.region;
 
-import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.Set;
@@ -11,12 +10,11 @@ import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
-import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.Message;
 import org.camunda.bpm.model.bpmn.instance.Process;
-import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 final class ProcessCheck {
 
     private static final String CAMUNDA = "http://camunda.org/schema/1.0/bpmn";
-    
 
     /** Its form is that of the step which is done again. */
     private static final String ANY_FORM = "${stepForm}";
@@ -60,16 +57,14 @@ final class ProcessCheck {
         model.getModelElementsByType(UserTask.class).forEach(this::userTask);
         model.getModelElementsByType(ServiceTask.class).forEach(this::serviceTask);
         model.getModelElementsByType(CallActivity.class).forEach(this::call);
-        
+
         model.getModelElementsByType(FlowNode.class).forEach(this::way);
         AssignmentCheck.check(file, model, faults);
         TimerCheck.check(file, model, words, faults);
         model.getModelElementsByType(Message.class).forEach(it -> {
             if (!words.messages().contains(it.getName())) {
-                refuse(
-                        it,
-                        "message", String.valueOf(it.getName()), listed(words.messages()));
-        }
+                refuse(it, "message", String.valueOf(it.getName()), listed(words.messages()));
+            }
         });
     }
 
@@ -101,11 +96,9 @@ final class ProcessCheck {
         if (!attribute(task, "formRefBinding").equals("deployment")) {
             refuse(task, "form-binding");
         }
-        
+
         if (task.getDocumentations().stream().allMatch(it -> it.getTextContent().isBlank())) {
-            refuse(
-                    task,
-                    "help-missing");
+            refuse(task, "help-missing");
         }
     }
 
@@ -115,9 +108,7 @@ final class ProcessCheck {
             return;
         }
         if (!words.expressions().contains(called) || !called.endsWith("Delegate}")) {
-            refuse(
-                    task,
-                    "delegate", called);
+            refuse(task, "delegate", called);
         }
     }
 
@@ -134,8 +125,6 @@ final class ProcessCheck {
             refuse(call, "business-key");
         }
     }
-
-    
 
     private void way(FlowNode node) {
         boolean ends =

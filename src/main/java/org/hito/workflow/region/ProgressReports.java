@@ -48,7 +48,9 @@ public final class ProgressReports {
     }
 
     private static List<FlowNode> reports(Collection<FlowNode> nodes) {
-        return nodes.stream().filter(it -> StandardSteps.behaviour(it).equals(FORM)).toList();
+        return nodes.stream()
+                .filter(it -> StandardSteps.behaviour(it).equals(FORM))
+                .toList();
     }
 
     private static boolean canBeTaken(SequenceFlow flow, int left) {

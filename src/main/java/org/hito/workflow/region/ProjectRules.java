@@ -31,8 +31,11 @@ final class ProjectRules {
 
     List<ModelFault> faults(String process, Set<Succession> successions) {
         if (process.equals(GATING)) {
-            List<ModelFault> stages = index.nodes().stream().flatMap(it -> stageFault(it.id())).toList();
-            return stages.isEmpty() ? successions.stream().flatMap(this::orderFault).toList() : stages;
+            List<ModelFault> stages =
+                    index.nodes().stream().flatMap(it -> stageFault(it.id())).toList();
+            return stages.isEmpty()
+                    ? successions.stream().flatMap(this::orderFault).toList()
+                    : stages;
         }
         Set<String> decisions = DECISIONS.get(process);
         if (decisions == null) {

@@ -3,7 +3,6 @@ package org.hito.workflow.region;
 import java.io.ByteArrayInputStream;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 
@@ -19,6 +18,8 @@ public final class ProtectedElements {
             return Set.of();
         }
         BpmnModelInstance model = Bpmn.readModelFromStream(new ByteArrayInputStream(content));
-        return new StandardSteps(file, model, shipped.keySet()).in(new FlowIndex(model)).keySet();
+        return new StandardSteps(file, model, shipped.keySet())
+                .in(new FlowIndex(model))
+                .keySet();
     }
 }

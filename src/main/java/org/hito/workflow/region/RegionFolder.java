@@ -21,9 +21,7 @@ public record RegionFolder(SortedMap<String, byte[]> files, List<ModelFault> fau
 
     public static RegionFolder read(Path folder) {
         if (!Files.isDirectory(folder)) {
-            return new RegionFolder(
-                    new TreeMap<>(),
-                    List.of(ModelFault.error(folder.toString(), "", "no-folder")));
+            return new RegionFolder(new TreeMap<>(), List.of(ModelFault.error(folder.toString(), "", "no-folder")));
         }
         SortedMap<String, byte[]> files = new TreeMap<>();
         List<ModelFault> faults = new ArrayList<>();
@@ -32,7 +30,7 @@ public record RegionFolder(SortedMap<String, byte[]> files, List<ModelFault> fau
                 String name = folder.relativize(file).toString().replace('\\', '/');
                 if (isReadable(name)) {
                     byte[] content = Files.readAllBytes(file);
-files.put(ModelFiles.spelledLikeId(name, content), content);
+                    files.put(ModelFiles.spelledLikeId(name, content), content);
                 } else if (!isIgnored(name)) {
                     faults.add(ModelFault.error(name, "", "file-name", String.join(", ", ENGLISH)));
                 }

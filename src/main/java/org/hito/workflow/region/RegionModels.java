@@ -1,12 +1,10 @@
 package org.hito.workflow.region;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 
 /** What a region puts before the models of Hito or beside them. */
 public final class RegionModels {

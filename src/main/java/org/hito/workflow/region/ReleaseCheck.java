@@ -92,6 +92,8 @@ final class ReleaseCheck {
 
     /** @param name a path, or its end from a slash on */
     private static boolean contains(SortedMap<String, byte[]> files, String name) {
-        return name.startsWith("/") ? files.keySet().stream().anyMatch(it -> it.endsWith(name)) : files.containsKey(name);
+        return name.startsWith("/")
+                ? files.keySet().stream().anyMatch(it -> it.endsWith(name))
+                : files.containsKey(name);
     }
 }

@@ -49,7 +49,8 @@ public record ReminderTask(List<String> recipients, List<String> userTasks) {
         return switch (Objects.toString(task.getCamundaDelegateExpression(), "")) {
             case "${notifyDelayDelegate}" -> {
                 List<CatchEvent> triggers = triggers(task);
-                yield triggers.isEmpty() || !triggers.stream().allMatch(it -> it.getTextContent().contains("${plannedDate.of("));
+                yield triggers.isEmpty()
+                        || !triggers.stream().allMatch(it -> it.getTextContent().contains("${plannedDate.of("));
             }
             case "${remindOwnerDelegate}" ->
                 !(task.getModelInstance().getModelElementById("condition-follow-up") instanceof Process);
@@ -68,7 +69,11 @@ public record ReminderTask(List<String> recipients, List<String> userTasks) {
             if (node instanceof CatchEvent event) {
                 events.add(event);
             } else {
-                flows.stream().filter(it -> node.equals(it.getTarget())).map(SequenceFlow::getSource).filter(seen::add).forEach(pending::add);
+                flows.stream()
+                        .filter(it -> node.equals(it.getTarget()))
+                        .map(SequenceFlow::getSource)
+                        .filter(seen::add)
+                        .forEach(pending::add);
             }
         }
         return events;

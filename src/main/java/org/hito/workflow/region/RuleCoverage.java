@@ -78,22 +78,30 @@ final class RuleCoverage {
 
     private static BitSet matching(List<FeelCell> column, @Nullable Object value) {
         BitSet matched = new BitSet();
-        IntStream.range(0, column.size()).filter(it -> column.get(it).matches(value)).forEach(matched::set);
+        IntStream.range(0, column.size())
+                .filter(it -> column.get(it).matches(value))
+                .forEach(matched::set);
         return matched;
     }
 
     private static Stream<?> samples(Column column, List<FeelCell> cells, boolean anyValue) {
-        Stream<Object> constants = cells.stream().flatMap(it -> it.constants().stream()).distinct();
+        Stream<Object> constants =
+                cells.stream().flatMap(it -> it.constants().stream()).distinct();
         BigDecimal step = column.isInteger() && !anyValue ? BigDecimal.ONE : STEP;
         return switch (column.kind()) {
             case BOOLEAN -> Stream.of(true, false);
-            case NUMBER -> Stream.concat(constants.map(BigDecimal.class::cast), Stream.of(BigDecimal.ZERO))
-                    .flatMap(it -> Stream.of(it.subtract(step), it, it.add(step)));
-            case DATE -> constants.map(LocalDateTime.class::cast).flatMap(it -> Stream.of(it.minusNanos(1), it, it.plusNanos(1)));
+            case NUMBER ->
+                Stream.concat(constants.map(BigDecimal.class::cast), Stream.of(BigDecimal.ZERO))
+                        .flatMap(it -> Stream.of(it.subtract(step), it, it.add(step)));
+            case DATE ->
+                constants
+                        .map(LocalDateTime.class::cast)
+                        .flatMap(it -> Stream.of(it.minusNanos(1), it, it.plusNanos(1)));
             // No constant can contain a quotation mark, so it stands for all other texts.
-            case CHOICE, TEXT -> anyValue || column.predefined().isEmpty()
-                    ? Stream.concat(constants, Stream.of("\""))
-                    : column.predefined().stream();
+            case CHOICE, TEXT ->
+                anyValue || column.predefined().isEmpty()
+                        ? Stream.concat(constants, Stream.of("\""))
+                        : column.predefined().stream();
         };
     }
 }

@@ -25,7 +25,8 @@ import org.hito.workflow.region.FlowIndex.Node;
 final class SimulatedVariables {
 
     private static final BigDecimal SMALL_STEP = new BigDecimal("0.001");
-    private static final Set<String> LOOP_VARIABLES = Set.of("loopCounter", "nrOfInstances", "nrOfActiveInstances", "nrOfCompletedInstances");
+    private static final Set<String> LOOP_VARIABLES =
+            Set.of("loopCounter", "nrOfInstances", "nrOfActiveInstances", "nrOfCompletedInstances");
 
     private final FlowIndex index;
     private final Map<String, Set<String>> reads = new HashMap<>();
@@ -63,7 +64,8 @@ final class SimulatedVariables {
     /** The part of a result that Hito sets. */
     Marking.Result standardResult(String element, Map<String, Optional<Object>> result) {
         Map<String, Optional<Object>> standard = new TreeMap<>(result);
-        standard.keySet().retainAll(StepResults.ALL.of(index.node(element).element()).keySet());
+        standard.keySet()
+                .retainAll(StepResults.ALL.of(index.node(element).element()).keySet());
         return new Marking.Result(element, standard);
     }
 
@@ -73,19 +75,23 @@ final class SimulatedVariables {
 
     /** Whether something may read the variable's current value while a token is at the element, or later. */
     boolean isNeeded(String element, String name) {
-        return needed.computeIfAbsent(List.of(element, name), key -> readBy(element).contains(name) || isNeededAfter(index.node(element), name));
+        return needed.computeIfAbsent(
+                List.of(element, name),
+                key -> readBy(element).contains(name) || isNeededAfter(index.node(element), name));
     }
 
     private boolean isNeededAfter(Node node, String name) {
         return isReadOnLeaving(node, name)
                 || index.after(node.id(), it -> replaces(it, name)).stream()
                         .map(index::node)
-                        .anyMatch(it -> readBy(it.id()).contains(name) || !replaces(it, name) && isReadOnLeaving(it, name));
+                        .anyMatch(it ->
+                                readBy(it.id()).contains(name) || !replaces(it, name) && isReadOnLeaving(it, name));
     }
 
     /** A step with a boundary event can be left before it has set anything. */
     private boolean replaces(Node node, String name) {
-        return setBy(node.id()).containsKey(name) && index.triggers(node.id()).stream().allMatch(it -> it.host().equals(FlowIndex.PROCESS));
+        return setBy(node.id()).containsKey(name)
+                && index.triggers(node.id()).stream().allMatch(it -> it.host().equals(FlowIndex.PROCESS));
     }
 
     private boolean isReadOnLeaving(Node node, String name) {
@@ -104,9 +110,12 @@ final class SimulatedVariables {
                 .map(Flow::condition)
                 .toList();
         Stream<String> constants = conditions.stream().flatMap(Expressions::constantsIn);
-        Stream<?> values = !variable.values().isEmpty() ? variable.values().stream()
+        Stream<?> values = !variable.values().isEmpty()
+                ? variable.values().stream()
                 : variable.kind() == OwnVariables.Kind.NUMBER ? numbersAround(constants) : textsAround(constants);
-        return Stream.concat(values.map(Optional::<Object>of), Stream.of(Optional.empty()).filter(it -> variable.nullable()))
+        return Stream.concat(
+                        values.map(Optional::<Object>of),
+                        Stream.of(Optional.empty()).filter(it -> variable.nullable()))
                 .distinct()
                 .limit(conditions.isEmpty() ? 1 : Long.MAX_VALUE)
                 .toList();
@@ -114,10 +123,11 @@ final class SimulatedVariables {
 
     private static Stream<Object> numbersAround(Stream<String> constants) {
         List<String> numbers = constants.filter(it -> it.matches("-?[\\d.]+")).toList();
-        return (numbers.isEmpty() ? List.of("1") : numbers).stream()
-                .map(BigDecimal::new)
-                .flatMap(it -> Stream.of(it.subtract(SMALL_STEP), it, it.add(SMALL_STEP)))
-                .map(OwnVariables::number);
+        return (numbers.isEmpty() ? List.of("1") : numbers)
+                .stream()
+                        .map(BigDecimal::new)
+                        .flatMap(it -> Stream.of(it.subtract(SMALL_STEP), it, it.add(SMALL_STEP)))
+                        .map(OwnVariables::number);
     }
 
     /** The sign "!" sorts before every date and word, and "~" after them. */
@@ -133,7 +143,9 @@ final class SimulatedVariables {
         Map<String, List<Optional<Object>>> mapped = new TreeMap<>();
         StandardSteps.extensions(node).forEach(it -> {
             if (it instanceof CamundaOut out && out.getCamundaTarget() != null) {
-                mapped.put(out.getCamundaTarget(), results.getOrDefault(String.valueOf(out.getCamundaSource()), List.of(Optional.empty())));
+                mapped.put(
+                        out.getCamundaTarget(),
+                        results.getOrDefault(String.valueOf(out.getCamundaSource()), List.of(Optional.empty())));
             }
         });
         return mapped;
@@ -150,7 +162,8 @@ final class SimulatedVariables {
             }
         });
         Set<String> names = new TreeSet<>(Expressions.variablesIn(texts.toString()));
-        if (node instanceof Activity activity && activity.getLoopCharacteristics() instanceof MultiInstanceLoopCharacteristics loop) {
+        if (node instanceof Activity activity
+                && activity.getLoopCharacteristics() instanceof MultiInstanceLoopCharacteristics loop) {
             String collection = Objects.toString(loop.getCamundaCollection(), "");
             names.addAll(Expressions.variablesIn(collection.contains("{") ? collection : "${" + collection + "}"));
             names.removeIf(it -> LOOP_VARIABLES.contains(it) || it.equals(loop.getCamundaElementVariable()));
@@ -160,7 +173,8 @@ final class SimulatedVariables {
 
     private static Map<String, List<Optional<Object>>> present(Map<String, List<Object>> variables) {
         Map<String, List<Optional<Object>>> values = new TreeMap<>();
-        variables.forEach((name, all) -> values.put(name, all.stream().map(Optional::of).toList()));
+        variables.forEach(
+                (name, all) -> values.put(name, all.stream().map(Optional::of).toList()));
         return values;
     }
 

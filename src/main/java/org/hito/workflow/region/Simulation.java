@@ -37,7 +37,12 @@ final class Simulation {
      * @param waits the other elements at which a token rests, each with the standard step before it
      * @param endless an element from which the process cannot end, unless an event subprocess cancels it
      */
-    record Report(Set<ModelFault> faults, Set<String> visited, Set<Succession> successions, Set<Succession> waits, Optional<String> endless) {}
+    record Report(
+            Set<ModelFault> faults,
+            Set<String> visited,
+            Set<Succession> successions,
+            Set<Succession> waits,
+            Optional<String> endless) {}
 
     private final String file;
     private final FlowIndex index;
@@ -91,7 +96,11 @@ final class Simulation {
             }
             return Stream.empty();
         }
-        List<Node> ready = state.tokens().stream().distinct().map(index::node).filter(it -> isReady(state, it)).toList();
+        List<Node> ready = state.tokens().stream()
+                .distinct()
+                .map(index::node)
+                .filter(it -> isReady(state, it))
+                .toList();
         if (ready.isEmpty()) {
             return fail(ModelFault.error(file, state.tokens().get(0), "deadlock"));
         }
@@ -99,12 +108,14 @@ final class Simulation {
                 .filter(it -> !isStep(it))
                 .findFirst()
                 .map(it -> execute(state, it))
-                .orElseGet(() -> ready.stream().flatMap(it -> Stream.concat(execute(state, it), interruptions(state, it))));
+                .orElseGet(() ->
+                        ready.stream().flatMap(it -> Stream.concat(execute(state, it), interruptions(state, it))));
     }
 
     /** Everything else is passed at once. */
     private static boolean isStep(Node node) {
-        return StandardSteps.waits(node.element()) || node.element() instanceof Activity && !(node.element() instanceof SubProcess);
+        return StandardSteps.waits(node.element())
+                || node.element() instanceof Activity && !(node.element() instanceof SubProcess);
     }
 
     private boolean isReady(Marking state, Node node) {
@@ -117,7 +128,8 @@ final class Simulation {
     }
 
     private boolean reaches(String from, String to) {
-        return reaches.computeIfAbsent(List.of(from, to), key -> index.after(from, it -> false).contains(to));
+        return reaches.computeIfAbsent(
+                List.of(from, to), key -> index.after(from, it -> false).contains(to));
     }
 
     private Stream<Marking> execute(Marking state, Node node) {
@@ -150,7 +162,8 @@ final class Simulation {
     private Stream<Marking> interruptions(Marking state, Node node) {
         List<Marking> next = new ArrayList<>();
         for (Trigger trigger : StandardSteps.waits(node.element()) ? index.triggers(node.id()) : List.<Trigger>of()) {
-            Marking interrupted = state.minusAll(it -> index.isWithin(it, trigger.host())).plus(List.of(trigger.event()));
+            Marking interrupted =
+                    state.minusAll(it -> index.isWithin(it, trigger.host())).plus(List.of(trigger.event()));
             if (!trigger.interrupting()) {
                 enqueue(state.sideBranch(trigger.event()));
             } else if (index.node(trigger.event()).element() instanceof StartEvent) {
@@ -166,13 +179,16 @@ final class Simulation {
         if (node.outgoing().isEmpty()) {
             String scope = node.scope();
             boolean completes = !scope.equals(FlowIndex.PROCESS)
-                    && Stream.concat(state.tokens().stream(), Stream.of(state.branch())).noneMatch(it -> index.isWithin(it, scope));
+                    && Stream.concat(state.tokens().stream(), Stream.of(state.branch()))
+                            .noneMatch(it -> index.isWithin(it, scope));
             return completes ? leave(state, index.node(scope)) : Stream.of(state);
         }
         if (node.element() instanceof EventBasedGateway) {
             return node.outgoing().stream().map(it -> take(state, List.of(it)));
         }
-        return node.element() instanceof ParallelGateway ? Stream.of(take(state, node.outgoing())) : choose(state, node);
+        return node.element() instanceof ParallelGateway
+                ? Stream.of(take(state, node.outgoing()))
+                : choose(state, node);
     }
 
     private Stream<Marking> choose(Marking state, Node node) {
@@ -184,7 +200,9 @@ final class Simulation {
             if (!areSet(state, flow.id(), variables.readBy(flow.id()))) {
                 return Stream.empty();
             }
-            Optional<Boolean> holds = flow.condition().isEmpty() ? Optional.of(true) : Conditions.evaluate(flow.condition(), state.variables());
+            Optional<Boolean> holds = flow.condition().isEmpty()
+                    ? Optional.of(true)
+                    : Conditions.evaluate(flow.condition(), state.variables());
             if (holds.isEmpty()) {
                 return fail(ModelFault.error(file, flow.id(), "condition-type", flow.condition()));
             }
@@ -204,7 +222,8 @@ final class Simulation {
     }
 
     private boolean areSet(Marking state, String element, Set<String> names) {
-        List<String> unset = names.stream().filter(it -> !state.variables().containsKey(it)).toList();
+        List<String> unset =
+                names.stream().filter(it -> !state.variables().containsKey(it)).toList();
         unset.forEach(it -> faults.add(ModelFault.error(file, element, "variable-unset", it)));
         return unset.isEmpty();
     }
@@ -216,10 +235,12 @@ final class Simulation {
 
     private Optional<String> endless() {
         Map<Marking, List<Marking>> stuck = new LinkedHashMap<>(predecessors);
-        Deque<Marking> ending = new ArrayDeque<>(stuck.keySet().stream().filter(it -> it.tokens().isEmpty()).toList());
+        Deque<Marking> ending = new ArrayDeque<>(
+                stuck.keySet().stream().filter(it -> it.tokens().isEmpty()).toList());
         while (!ending.isEmpty()) {
             Optional.ofNullable(stuck.remove(ending.pop())).ifPresent(ending::addAll);
         }
-        return stuck.keySet().stream().reduce((first, later) -> later).map(it -> it.tokens().get(0));
+        return stuck.keySet().stream().reduce((first, later) -> later).map(it -> it.tokens()
+                .get(0));
     }
 }

@@ -32,7 +32,8 @@ final class SimulationCheck {
     }
 
     /** The model must have passed the allow-list and the engine's parser. */
-    static List<ModelFault> faults(String file, BpmnModelInstance model, Map<String, byte[]> shipped, Map<String, byte[]> all) {
+    static List<ModelFault> faults(
+            String file, BpmnModelInstance model, Map<String, byte[]> shipped, Map<String, byte[]> all) {
         SimulationCheck check = new SimulationCheck(file);
         BpmnModelInstance standard = shipped.containsKey(file)
                 ? Bpmn.readModelFromStream(new ByteArrayInputStream(shipped.get(file)))
@@ -47,8 +48,10 @@ final class SimulationCheck {
         Map<String, String> steps = standardSteps.in(index);
         List<Marking> starts = Stream.concat(
                         index.starts(FlowIndex.PROCESS).stream(),
-                        StepResults.ALL.entries().getOrDefault(process, List.of()).stream().filter(index::contains))
-                .flatMap(start -> SimulatedVariables.atStartOf(process).map(it -> Marking.at(start, it, steps.containsKey(start))))
+                        StepResults.ALL.entries().getOrDefault(process, List.of()).stream()
+                                .filter(index::contains))
+                .flatMap(start -> SimulatedVariables.atStartOf(process)
+                        .map(it -> Marking.at(start, it, steps.containsKey(start))))
                 .toList();
         SimulatedVariables variables = new SimulatedVariables(index, OwnVariables.of(file, model, files, Set.of()));
         return new Run(index, steps, new Simulation(file, index, variables, steps.keySet()).run(starts));
@@ -58,8 +61,10 @@ final class SimulationCheck {
     private void compare(Run changed, Run standard) {
         changed.index().nodes().forEach(it -> structure(changed.index(), it));
         faults.addAll(changed.report().faults());
-        faults.addAll(new ProjectRules(file, changed.index()).faults(process, changed.report().successions()));
-        faults.addAll(new YearRules(file, changed.index()).faults(process, changed.report().successions()));
+        faults.addAll(new ProjectRules(file, changed.index())
+                .faults(process, changed.report().successions()));
+        faults.addAll(new YearRules(file, changed.index())
+                .faults(process, changed.report().successions()));
         if (!faults.isEmpty()) {
             return;
         }
@@ -81,7 +86,8 @@ final class SimulationCheck {
 
     /** A review may send the team back to secure the resources again. */
     private static boolean repeatsFunding(Succession succession) {
-        return succession.next().equals(MethodCheck.FUNDING) && succession.previous().step().equals(MethodCheck.FUNDING);
+        return succession.next().equals(MethodCheck.FUNDING)
+                && succession.previous().step().equals(MethodCheck.FUNDING);
     }
 
     private void structure(FlowIndex index, Node node) {
@@ -90,8 +96,10 @@ final class SimulationCheck {
                     .filter(it -> !it.condition().isEmpty())
                     .forEach(it -> faults.add(ModelFault.warning(file, it.id(), "condition-ignored")));
         }
-        if (node.incoming() > 1 && !StandardSteps.waits(node.element())
-                && index.after(node.id(), it -> StandardSteps.waits(it.element()) || it.incoming() == 0).contains(node.id())) {
+        if (node.incoming() > 1
+                && !StandardSteps.waits(node.element())
+                && index.after(node.id(), it -> StandardSteps.waits(it.element()) || it.incoming() == 0)
+                        .contains(node.id())) {
             faults.add(ModelFault.error(file, node.id(), "busy-loop"));
         }
     }
@@ -125,7 +133,8 @@ final class SimulationCheck {
             return;
         }
         for (Succession wait : changed.report().waits()) {
-            WaitRules.objection(process, changed.index(), wait.previous()).ifPresent(key -> faults.add(ModelFault.warning(file, wait.next(), key)));
+            WaitRules.objection(process, changed.index(), wait.previous())
+                    .ifPresent(key -> faults.add(ModelFault.warning(file, wait.next(), key)));
         }
     }
 
@@ -152,11 +161,14 @@ final class SimulationCheck {
     private boolean overridesCouncil(Succession wrong) {
         return process.equals(MethodCheck.LIFE)
                 ? wrong.previous().isNotApproved()
-                : process.equals(MethodCheck.COUNCIL) && wrong.previous().value("resolution").isEmpty();
+                : process.equals(MethodCheck.COUNCIL)
+                        && wrong.previous().value("resolution").isEmpty();
     }
 
     private static String name(Run run, String id) {
-        String element = run.index().contains(id) ? id : run.index().starts(FlowIndex.PROCESS).get(0);
+        String element = run.index().contains(id)
+                ? id
+                : run.index().starts(FlowIndex.PROCESS).get(0);
         return Objects.toString(run.index().node(element).element().getName(), element);
     }
 }

@@ -1,12 +1,12 @@
 package org.hito.workflow.region;
 
-import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.impl.BpmnModelConstants;
 import org.camunda.bpm.model.bpmn.instance.Activity;
 import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
@@ -28,7 +28,8 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
  */
 final class StandardSteps {
 
-    private static final Set<String> FIXED_IN_PHASES = Set.of("answer-remarks", "justify-gaps", "submit-milestone", "secure-resources", "${stepForm}");
+    private static final Set<String> FIXED_IN_PHASES =
+            Set.of("answer-remarks", "justify-gaps", "submit-milestone", "secure-resources", "${stepForm}");
 
     /** {@link YearRules} checks these. */
     private static final Set<String> FREE_IN_YEARS = Set.of("report-quarter", "review-factors", "evaluate-year");
@@ -42,7 +43,8 @@ final class StandardSteps {
     StandardSteps(String file, BpmnModelInstance standard, Set<String> shippedFiles) {
         this.shippedFiles = shippedFiles;
         boolean phase = file.contains("/" + MethodCheck.PHASE);
-        this.free = standard.getModelElementsByType(FlowNode.class).stream().filter(it -> FREE_NOTICES.contains(behaviour(it))
+        this.free = standard.getModelElementsByType(FlowNode.class).stream()
+                .filter(it -> FREE_NOTICES.contains(behaviour(it))
                         || FREE_IN_YEARS.contains(behaviour(it))
                         || phase && it instanceof UserTask && !FIXED_IN_PHASES.contains(behaviour(it)))
                 .map(StandardSteps::behaviour)
@@ -61,7 +63,9 @@ final class StandardSteps {
 
     private boolean isStandard(FlowNode node) {
         String behaviour = behaviour(node);
-        if (free.contains(behaviour) || behaviour.equals(Vocabulary.REMINDER) || node instanceof ServiceTask task && ReminderTask.borrowsDelegate(task)) {
+        if (free.contains(behaviour)
+                || behaviour.equals(Vocabulary.REMINDER)
+                || node instanceof ServiceTask task && ReminderTask.borrowsDelegate(task)) {
             return false;
         }
         String file = "/" + behaviour + (node instanceof UserTask ? ".form" : ".bpmn");
@@ -81,7 +85,11 @@ final class StandardSteps {
         }
         return node instanceof CallActivity call
                 ? Objects.toString(call.getCalledElement(), "")
-                : Objects.toString(node.getAttributeValueNs(BpmnModelConstants.CAMUNDA_NS, node instanceof UserTask ? "formRef" : "delegateExpression"), "");
+                : Objects.toString(
+                        node.getAttributeValueNs(
+                                BpmnModelConstants.CAMUNDA_NS,
+                                node instanceof UserTask ? "formRef" : "delegateExpression"),
+                        "");
     }
 
     /** Whether a token rests at the element until something happens. */
@@ -105,8 +113,10 @@ final class StandardSteps {
         if (node instanceof StartEvent event) {
             return String.valueOf(event.isInterrupting());
         }
-        if (node instanceof Activity activity && activity.getLoopCharacteristics() instanceof MultiInstanceLoopCharacteristics loop) {
-            return loop.isSequential() + " " + loop.getCamundaCollection() + " " + loop.getCamundaElementVariable() + " " + loop.getTextContent().strip();
+        if (node instanceof Activity activity
+                && activity.getLoopCharacteristics() instanceof MultiInstanceLoopCharacteristics loop) {
+            return loop.isSequential() + " " + loop.getCamundaCollection() + " " + loop.getCamundaElementVariable()
+                    + " " + loop.getTextContent().strip();
         }
         return extensions(node)
                 .map(it -> Stream.of("businessKey", "source", "sourceExpression", "target")

@@ -27,8 +27,16 @@ public record TaskAssignment(String form, List<String> groups, String person, St
             Set.of("director", "professional", "secretary", "chair", "group", "owner", "seat", "adviser");
 
     private static final Set<String> EXTENSIBLE = Set.of(
-            "initiative-lifecycle", "phase-mobilisation", "phase-strategy", "phase-structuring", "phase-implementation",
-            "founding", "operating-year", "project-gating", "project-stage", "project-gate");
+            "initiative-lifecycle",
+            "phase-mobilisation",
+            "phase-strategy",
+            "phase-structuring",
+            "phase-implementation",
+            "founding",
+            "operating-year",
+            "project-gating",
+            "project-stage",
+            "project-gate");
 
     private static final Pattern DAYS = Pattern.compile("P(\\d{1,3})D");
 
@@ -38,13 +46,22 @@ public record TaskAssignment(String form, List<String> groups, String person, St
 
     /** @param attributes returns an attribute of Camunda's namespace by its name */
     public static TaskAssignment of(Function<String, @Nullable String> attributes) {
-        UnaryOperator<String> text = name -> Objects.toString(attributes.apply(name), "").strip();
+        UnaryOperator<String> text =
+                name -> Objects.toString(attributes.apply(name), "").strip();
         return new TaskAssignment(
-                text.apply("formRef"), split(text.apply("candidateGroups")), text.apply("assignee"), text.apply("dueDate"));
+                text.apply("formRef"),
+                split(text.apply("candidateGroups")),
+                text.apply("assignee"),
+                text.apply("dueDate"));
     }
 
     static List<String> split(String names) {
-        return Arrays.stream(names.split(",")).map(String::strip).filter(it -> !it.isEmpty()).distinct().sorted().toList();
+        return Arrays.stream(names.split(","))
+                .map(String::strip)
+                .filter(it -> !it.isEmpty())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Whether a chamber may add steps to this process, and give steps to its own groups and people. */

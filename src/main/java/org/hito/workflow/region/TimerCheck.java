@@ -47,7 +47,9 @@ final class TimerCheck {
         if (event instanceof StartEvent && !(event.getParentElement() instanceof SubProcess)) {
             return Optional.of(ModelFault.error(file, id, "timer-starts-process"));
         }
-        if (vocabulary.expressions().contains(when) && when.endsWith(".of(execution)}") && timer.getTimeDuration() == null) {
+        if (vocabulary.expressions().contains(when)
+                && when.endsWith(".of(execution)}")
+                && timer.getTimeDuration() == null) {
             return Optional.empty();
         }
         if (timer.getTimeCycle() != null && isCycle(when)) {
@@ -55,17 +57,22 @@ final class TimerCheck {
                 return Optional.of(ModelFault.error(file, id, "cycle-fires-once"));
             }
         } else if (timer.getTimeDuration() == null || !when.matches(DURATION)) {
-            return Optional.of(when.matches(TOLERATED) || vocabulary.expressions().contains(when)
-                    ? ModelFault.warning(file, id, "timer", when, MAX_REPETITIONS)
-                    : ModelFault.error(file, id, "timer", when, MAX_REPETITIONS));
+            return Optional.of(
+                    when.matches(TOLERATED) || vocabulary.expressions().contains(when)
+                            ? ModelFault.warning(file, id, "timer", when, MAX_REPETITIONS)
+                            : ModelFault.error(file, id, "timer", when, MAX_REPETITIONS));
         }
-        return id.equals(PLANNED_DATE_EVENT) ? Optional.of(ModelFault.warning(file, id, "planned-date-timer")) : Optional.empty();
+        return id.equals(PLANNED_DATE_EVENT)
+                ? Optional.of(ModelFault.warning(file, id, "planned-date-timer"))
+                : Optional.empty();
     }
 
     private static boolean isCycle(String when) {
         Matcher cycle = CYCLE.matcher(when);
         return cycle.matches()
-                && (cycle.group(1) == null ? cycle.group(2).matches(A_DAY_OR_MORE) : Integer.parseInt(cycle.group(1)) <= MAX_REPETITIONS);
+                && (cycle.group(1) == null
+                        ? cycle.group(2).matches(A_DAY_OR_MORE)
+                        : Integer.parseInt(cycle.group(1)) <= MAX_REPETITIONS);
     }
 
     private static boolean canRepeat(ModelElementInstance event) {
@@ -79,7 +86,8 @@ final class TimerCheck {
             faults.add(ModelFault.notice(file, task.getId(), "use-standard-reminder", delegate, Vocabulary.REMINDER));
         } else if (Vocabulary.REMINDER.equals(delegate)) {
             if (TaskAssignment.isExtensible(ModelFiles.id(file))) {
-                AssignmentCheck.checkGroups(file, task.getId(), ReminderTask.of(task).recipients(), faults);
+                AssignmentCheck.checkGroups(
+                        file, task.getId(), ReminderTask.of(task).recipients(), faults);
             } else {
                 faults.add(ModelFault.error(file, task.getId(), "process-not-extensible"));
             }

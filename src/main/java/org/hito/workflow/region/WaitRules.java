@@ -1,8 +1,8 @@
 package org.hito.workflow.region;
 
-import org.camunda.bpm.model.bpmn.instance.SubProcess;
 import java.util.Optional;
 import java.util.Set;
+import org.camunda.bpm.model.bpmn.instance.SubProcess;
 import org.hito.workflow.region.Marking.Result;
 
 /** Where a model must not add a task, a timer or an external task, because Hito's records and the process would disagree meanwhile. */
@@ -22,14 +22,20 @@ final class WaitRules {
             return Optional.empty();
         }
         if (last.step().isEmpty()) {
-            return Optional.of("wait-before-entry").filter(it -> process.startsWith(MethodCheck.PHASE) || process.equals("project-stage"));
+            return Optional.of("wait-before-entry")
+                    .filter(it -> process.startsWith(MethodCheck.PHASE) || process.equals("project-stage"));
         }
         String step = index.behaviour(last.step());
-        if (SUBMISSIONS.contains(step) || is(last, "advised", true) || is(last, "decider", "COUNCIL") || is(last, "decider", "ADVISED")) {
+        if (SUBMISSIONS.contains(step)
+                || is(last, "advised", true)
+                || is(last, "decider", "COUNCIL")
+                || is(last, "decider", "ADVISED")) {
             return Optional.of("wait-after-submission");
         }
-        boolean ended = step.equals("close-in-order") || process.equals(MethodCheck.LIFE) && is(last, "resolution", "REJECTED");
-        boolean heldOrWithdrawn = index.node(last.step()).element().getParentElement() instanceof SubProcess parent && parent.triggeredByEvent();
+        boolean ended =
+                step.equals("close-in-order") || process.equals(MethodCheck.LIFE) && is(last, "resolution", "REJECTED");
+        boolean heldOrWithdrawn = index.node(last.step()).element().getParentElement() instanceof SubProcess parent
+                && parent.triggeredByEvent();
         return Optional.of("wait-after-end").filter(it -> ended || heldOrWithdrawn);
     }
 

@@ -31,7 +31,8 @@ final class YearRules {
         return Stream.concat(
                         successions.stream()
                                 .filter(this::bypassesCouncil)
-                                .map(it -> ModelFault.error(file, it.previous().step(), "year-council", MethodCheck.COUNCIL)),
+                                .map(it -> ModelFault.error(
+                                        file, it.previous().step(), "year-council", MethodCheck.COUNCIL)),
                         index.nodes().stream()
                                 .filter(runs(ProgressReports.FORM))
                                 .flatMap(this::progressFault))
@@ -45,7 +46,8 @@ final class YearRules {
             return !next.equals(MethodCheck.COUNCIL);
         }
         if (next.equals(REPORT)) {
-            return !previous.equals(MethodCheck.COUNCIL) || succession.previous().isNotApproved();
+            return !previous.equals(MethodCheck.COUNCIL)
+                    || succession.previous().isNotApproved();
         }
         return CLOSINGS.contains(next) && !previous.equals(MethodCheck.COUNCIL);
     }
@@ -53,13 +55,16 @@ final class YearRules {
     private Stream<ModelFault> progressFault(Node report) {
         boolean beforeVote = index.starts(FlowIndex.PROCESS).stream()
                 .anyMatch(start -> index.after(start, runs(MethodCheck.COUNCIL)).contains(report.id()));
-        List<String> later = index.after(report.id(), runs(REPORT)).stream().map(index::behaviour).toList();
+        List<String> later = index.after(report.id(), runs(REPORT)).stream()
+                .map(index::behaviour)
+                .toList();
         if (beforeVote || later.contains(PLAN) || !later.contains(REPORT)) {
             return Stream.of(ModelFault.error(file, report.id(), "year-progress"));
         }
         return ProgressReports.areBounded((BpmnModelInstance) report.element().getModelInstance())
                 ? Stream.empty()
-                : Stream.of(ModelFault.warning(file, report.id(), "year-periods", "${quartersLeft > 0}", "${quartersLeft > 2}"));
+                : Stream.of(ModelFault.warning(
+                        file, report.id(), "year-periods", "${quartersLeft > 0}", "${quartersLeft > 2}"));
     }
 
     private Predicate<Node> runs(String behaviour) {

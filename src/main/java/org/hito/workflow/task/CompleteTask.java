@@ -1,6 +1,5 @@
 package org.hito.workflow.task;
 
-import org.springframework.context.ApplicationEventPublisher;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -13,6 +12,7 @@ import org.hito.platform.CurrentActor;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.engine.Processes;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -43,7 +43,8 @@ public class CompleteTask {
             Trail trail,
             CurrentActor currentActor,
             JdbcClient jdbc,
-            Clock clock, ApplicationEventPublisher events) {
+            Clock clock,
+            ApplicationEventPublisher events) {
         this.myTasks = myTasks;
         this.table = table;
         this.forms = forms;

@@ -35,6 +35,8 @@ public record FormEntry(
     }
 
     public static List<String> strings(JsonNode node) {
-        return node.isString() ? List.of(node.stringValue()) : node.valueStream().flatMap(it -> strings(it).stream()).toList();
+        return node.isString()
+                ? List.of(node.stringValue())
+                : node.valueStream().flatMap(it -> strings(it).stream()).toList();
     }
 }

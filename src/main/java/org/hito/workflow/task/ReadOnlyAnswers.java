@@ -25,7 +25,9 @@ class ReadOnlyAnswers {
 
     void fill(ObjectNode initial, FormSchema schema, String businessKey) {
         List<FormField> fields = FormField.flatten(schema.fields()).stream()
-                .filter(it -> it.readonly() && !it.type().isContainer() && !it.properties().containsKey(FormField.FROM))
+                .filter(it -> it.readonly()
+                        && !it.type().isContainer()
+                        && !it.properties().containsKey(FormField.FROM))
                 .toList();
         if (fields.isEmpty()) {
             return;
@@ -33,10 +35,10 @@ class ReadOnlyAnswers {
         for (FormEntry entry : entries.withoutBallots(businessKey)) {
             FormSchema source = forms.in(entry.deployment(), entry.form()).schema();
             for (FormField field : fields) {
-                source.field(field.key()).filter(it -> !it.readonly()).ifPresent(asked ->
-                        Optional.ofNullable(entry.data().get(field.key()))
-                                .flatMap(it -> convert(it, asked, field))
-                                .ifPresentOrElse(it -> initial.set(field.key(), it), () -> initial.remove(field.key())));
+                source.field(field.key()).filter(it -> !it.readonly()).ifPresent(asked -> Optional.ofNullable(
+                                entry.data().get(field.key()))
+                        .flatMap(it -> convert(it, asked, field))
+                        .ifPresentOrElse(it -> initial.set(field.key(), it), () -> initial.remove(field.key())));
             }
         }
     }
@@ -50,7 +52,9 @@ class ReadOnlyAnswers {
                     .findFirst()
                     .orElse(answer.asString())));
         }
-        boolean sameChoice = shown.type().isChoice() && asked.type().isChoice() && shown.type().isMultipleChoice() == answer.isArray();
+        boolean sameChoice = shown.type().isChoice()
+                && asked.type().isChoice()
+                && shown.type().isMultipleChoice() == answer.isArray();
         return sameChoice || shown.type() == asked.type() ? Optional.of(answer) : Optional.empty();
     }
 }

@@ -11,4 +11,5 @@ import org.jspecify.annotations.Nullable;
  * @param task the open task that it is about, or null if there is none
  * @param path a page that the recipients may open
  */
-public record ReminderSent(String definition, String element, UUID initiative, @Nullable String task, Set<UUID> recipients, String path) {}
+public record ReminderSent(
+        String definition, String element, UUID initiative, @Nullable String task, Set<UUID> recipients, String path) {}

@@ -34,7 +34,15 @@ public class Reminders {
     private final Trail trail;
     private final ApplicationEventPublisher events;
 
-    Reminders(TaskTable table, TaskRouter router, TaskThings things, Models models, Initiatives initiatives, Notices notices, Trail trail, ApplicationEventPublisher events) {
+    Reminders(
+            TaskTable table,
+            TaskRouter router,
+            TaskThings things,
+            Models models,
+            Initiatives initiatives,
+            Notices notices,
+            Trail trail,
+            ApplicationEventPublisher events) {
         this.table = table;
         this.router = router;
         this.things = things;
@@ -66,10 +74,12 @@ public class Reminders {
         }
         ReminderTask reminder = ReminderTask.of((ServiceTask) execution.getBpmnModelElementInstance());
         List<TaskRow> open = table.openOf(execution.getProcessBusinessKey(), null).stream()
-                .filter(it -> reminder.userTasks().isEmpty() || reminder.userTasks().contains(it.element()))
+                .filter(it ->
+                        reminder.userTasks().isEmpty() || reminder.userTasks().contains(it.element()))
                 .toList();
         if (reminder.recipients().isEmpty() && !open.isEmpty()) {
-            Map<String, List<String>> audiences = table.audiences(open.stream().map(TaskRow::id).toList());
+            Map<String, List<String>> audiences =
+                    table.audiences(open.stream().map(TaskRow::id).toList());
             for (TaskRow task : open) {
                 Set<UUID> holders = task.assignee() == null
                         ? router.holders(audiences.getOrDefault(task.id(), List.of()))
@@ -80,7 +90,13 @@ public class Reminders {
             String task = open.size() == 1 ? open.get(0).id() : null;
             // Members of a group may not be allowed to open the initiative.
             boolean insiders = TaskAssignment.rolesIn("initiative-lifecycle").containsAll(reminder.recipients());
-            deliver(new ReminderSent(definition, element, initiative, task, recipients(reminder, scope), insiders ? "/initiatives/" + initiative : "/inbox"));
+            deliver(new ReminderSent(
+                    definition,
+                    element,
+                    initiative,
+                    task,
+                    recipients(reminder, scope),
+                    insiders ? "/initiatives/" + initiative : "/inbox"));
         }
         trail.record(TrailEntry.of(AuditStream.initiative(initiative), TaskRecords.REMINDED)
                 .with("process", process)
@@ -101,7 +117,13 @@ public class Reminders {
                 "element", reminder.element(),
                 "path", reminder.path());
         notices.withdraw(TaskRecords.REMINDED, reminder.initiative(), args);
-        notices.put(reminder.recipients().stream().map(it -> Audience.key(Audience.NAMED, it)).toList(), TaskRecords.REMINDED, Map.copyOf(args), reminder.initiative());
+        notices.put(
+                reminder.recipients().stream()
+                        .map(it -> Audience.key(Audience.NAMED, it))
+                        .toList(),
+                TaskRecords.REMINDED,
+                Map.copyOf(args),
+                reminder.initiative());
         events.publishEvent(reminder);
     }
 
@@ -109,15 +131,25 @@ public class Reminders {
     public String text(String definition, String element) {
         Locale locale = LocaleContextHolder.getLocale();
         String text = models.documentation(definition, element, locale);
-        return text.isEmpty() ? models.stepsOf(definition, locale).stream().filter(it -> it.id().equals(element)).map(Models.Step::name).findFirst().orElse(element) : text;
+        return text.isEmpty()
+                ? models.stepsOf(definition, locale).stream()
+                        .filter(it -> it.id().equals(element))
+                        .map(Models.Step::name)
+                        .findFirst()
+                        .orElse(element)
+                : text;
     }
 
     /** The task's name with its project and initiative, or else the initiative's name. */
     public String subject(UUID initiative, @Nullable String task) {
-        return task == null ? initiatives.get(initiative).name() : things.named(List.of(task), it -> it).getOrDefault(task, "");
+        return task == null
+                ? initiatives.get(initiative).name()
+                : things.named(List.of(task), it -> it).getOrDefault(task, "");
     }
 
     public boolean isOpen(String task) {
-        return table.find(task).filter(it -> it.row().state() == TaskRow.State.OPEN).isPresent();
+        return table.find(task)
+                .filter(it -> it.row().state() == TaskRow.State.OPEN)
+                .isPresent();
     }
 }

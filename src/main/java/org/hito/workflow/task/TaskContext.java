@@ -43,7 +43,15 @@ public class TaskContext implements ReadGrant {
     private final CurrentActor actor;
     private final MessageSource messages;
 
-    TaskContext(MyTasks myTasks, TaskTable table, FormEntries entries, DeployedForms forms, FormTextSource texts, Documents documents, CurrentActor actor, MessageSource messages) {
+    TaskContext(
+            MyTasks myTasks,
+            TaskTable table,
+            FormEntries entries,
+            DeployedForms forms,
+            FormTextSource texts,
+            Documents documents,
+            CurrentActor actor,
+            MessageSource messages) {
         this.myTasks = myTasks;
         this.table = table;
         this.entries = entries;
@@ -63,7 +71,8 @@ public class TaskContext implements ReadGrant {
         }
         Collection<FormEntry> steps = steps(task);
         Map<String, FormDocument> files = documents.views(initiative, strings(steps)).stream()
-                .map(it -> new FormDocument(it.id().toString(), it.name(), Math.max(1, it.size() / 1024) + " KB", "/documents/" + it.id()))
+                .map(it -> new FormDocument(
+                        it.id().toString(), it.name(), Math.max(1, it.size() / 1024) + " KB", "/documents/" + it.id()))
                 .collect(Collectors.toMap(FormDocument::id, it -> it));
         return steps.stream().map(it -> view(it, files)).toList();
     }
@@ -72,17 +81,24 @@ public class TaskContext implements ReadGrant {
         Locale locale = LocaleContextHolder.getLocale();
         DeployedForms.DeployedForm form = forms.in(entry.deployment(), entry.form());
         FormSchema schema = form.schema().localised(texts.of(form, locale));
-        return new EarlierStep(entry.form(), schema.title(), entry.at(),
-                FormValues.of(schema, entry.data(), id -> Optional.ofNullable(files.get(id)), messages, locale), entry.data());
+        return new EarlierStep(
+                entry.form(),
+                schema.title(),
+                entry.at(),
+                FormValues.of(schema, entry.data(), id -> Optional.ofNullable(files.get(id)), messages, locale),
+                entry.data());
     }
 
     @Override
     public boolean mayRead(DocumentView document) {
-        List<TaskRow> open = table.openIn(List.of(document.initiative())).stream().filter(TaskContext::grantsAccess).toList();
+        List<TaskRow> open = table.openIn(List.of(document.initiative())).stream()
+                .filter(TaskContext::grantsAccess)
+                .toList();
         Set<String> mine = myTasks.doable(open.stream().map(TaskRow::id).toList());
         return open.stream()
                 .filter(it -> mine.contains(it.id()))
-                .anyMatch(it -> actor.person().equals(document.uploadedBy()) || strings(steps(it)).contains(document.id().toString()));
+                .anyMatch(it -> actor.person().equals(document.uploadedBy())
+                        || strings(steps(it)).contains(document.id().toString()));
     }
 
     private static boolean grantsAccess(TaskRow task) {

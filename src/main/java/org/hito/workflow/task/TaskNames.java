@@ -22,7 +22,12 @@ public class TaskNames {
     private final TaskAssignments assignments;
     private final MessageSource messages;
 
-    TaskNames(Models models, DeployedForms forms, FormTextSource texts, TaskAssignments assignments, MessageSource messages) {
+    TaskNames(
+            Models models,
+            DeployedForms forms,
+            FormTextSource texts,
+            TaskAssignments assignments,
+            MessageSource messages) {
         this.models = models;
         this.forms = forms;
         this.texts = texts;
@@ -32,7 +37,7 @@ public class TaskNames {
 
     public String of(TaskRow row) {
         Locale locale = LocaleContextHolder.getLocale();
-        String label = models.labelIn( row.processDefinition(), row.element(), locale);
+        String label = models.labelIn(row.processDefinition(), row.element(), locale);
         return step(row).map(it -> label + ": " + it).orElse(label);
     }
 
@@ -44,7 +49,8 @@ public class TaskNames {
     }
 
     /** Why the director has a task that the model gives to somebody else, or null. */
-    @Nullable String fallbackReason(TaskRow row) {
+    @Nullable
+    String fallbackReason(TaskRow row) {
         if (row.routing() != TaskRow.Routing.FALLBACK) {
             return null;
         }

@@ -81,7 +81,9 @@ public class TaskPage {
             Processes processes,
             List<TaskAside> asides,
             People people,
-            CurrentActor currentActor, TaskContext context, Team team) {
+            CurrentActor currentActor,
+            TaskContext context,
+            Team team) {
         this.myTasks = myTasks;
         this.models = models;
         this.processes = processes;
@@ -96,7 +98,9 @@ public class TaskPage {
     public Shown show(String id) {
         TaskInHand task = myTasks.inHand(id);
         TaskRow row = task.row();
-        boolean guest = row.routing() == TaskRow.Routing.CUSTOM && row.initiative() != null && !team.has(row.initiative(), currentActor.person());
+        boolean guest = row.routing() == TaskRow.Routing.CUSTOM
+                && row.initiative() != null
+                && !team.has(row.initiative(), currentActor.person());
         List<TaskAside> visible = guest ? List.of() : asides;
         return new Shown(
                 myTasks.view(id),

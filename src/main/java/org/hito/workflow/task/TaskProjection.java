@@ -37,7 +37,15 @@ public class TaskProjection implements TaskWatcher {
     private final ApplicationEventPublisher events;
     private final Clock clock;
 
-    TaskProjection(TaskTable table, TaskRouter router, TaskAssignments assignments, TaskService engineTasks, WorkingDays days, Trail trail, ApplicationEventPublisher events, Clock clock) {
+    TaskProjection(
+            TaskTable table,
+            TaskRouter router,
+            TaskAssignments assignments,
+            TaskService engineTasks,
+            WorkingDays days,
+            Trail trail,
+            ApplicationEventPublisher events,
+            Clock clock) {
         this.table = table;
         this.router = router;
         this.assignments = assignments;
@@ -69,11 +77,30 @@ public class TaskProjection implements TaskWatcher {
         Route route = router.route(process, businessKey, element, seat, assignment, scope);
         Integer term = term(process, assignment);
         Instant now = clock.instant();
-        TaskRow row = new TaskRow(task.getId(), process, task.getProcessDefinitionId(), task.getProcessInstanceId(), businessKey,
-                element, form, scope.initiative(), scope.project(), seat, null, now, due(term, now, scope), TaskRow.State.OPEN,
-                false, null, null, route.routing(), term, partOf);
+        TaskRow row = new TaskRow(
+                task.getId(),
+                process,
+                task.getProcessDefinitionId(),
+                task.getProcessInstanceId(),
+                businessKey,
+                element,
+                form,
+                scope.initiative(),
+                scope.project(),
+                seat,
+                null,
+                now,
+                due(term, now, scope),
+                TaskRow.State.OPEN,
+                false,
+                null,
+                null,
+                route.routing(),
+                term,
+                partOf);
         table.insert(row, route.audience());
-        trail.record(TaskRecords.entry(row, "task.created").reference(process + ":" + execution.getProcessDefinition().getVersion()));
+        trail.record(TaskRecords.entry(row, "task.created")
+                .reference(process + ":" + execution.getProcessDefinition().getVersion()));
         if (route.routing() == TaskRow.Routing.FALLBACK) {
             trail.record(TaskRecords.entry(row, TaskRecords.FELL_BACK));
         }
@@ -90,7 +117,11 @@ public class TaskProjection implements TaskWatcher {
     }
 
     private void refresh(TaskRow before) {
-        Task task = engineTasks.createTaskQuery().taskId(before.id()).initializeFormKeys().singleResult();
+        Task task = engineTasks
+                .createTaskQuery()
+                .taskId(before.id())
+                .initializeFormKeys()
+                .singleResult();
         String process = before.process();
         String element = task.getTaskDefinitionKey();
         String form = task.getCamundaFormRef().getKey();
@@ -99,9 +130,27 @@ public class TaskProjection implements TaskWatcher {
         Route route = router.route(process, before.businessKey(), element, before.seat(), assignment, scope);
         Integer term = term(process, assignment);
         Instant due = Objects.equals(term, before.workingDays()) ? before.due() : due(term, before.created(), scope);
-        TaskRow row = new TaskRow(before.id(), process, task.getProcessDefinitionId(), before.processInstance(), before.businessKey(),
-                element, form, before.initiative(), before.project(), before.seat(), before.assignee(), before.created(), due, before.state(),
-                before.held(), null, null, route.routing(), term, before.partOf());
+        TaskRow row = new TaskRow(
+                before.id(),
+                process,
+                task.getProcessDefinitionId(),
+                before.processInstance(),
+                before.businessKey(),
+                element,
+                form,
+                before.initiative(),
+                before.project(),
+                before.seat(),
+                before.assignee(),
+                before.created(),
+                due,
+                before.state(),
+                before.held(),
+                null,
+                null,
+                route.routing(),
+                term,
+                before.partOf());
         if (!row.equals(before)) {
             table.update(row);
         }
@@ -116,8 +165,12 @@ public class TaskProjection implements TaskWatcher {
         Set<UUID> holders = router.holders(audience);
         Set<UUID> notified = router.holders(previous);
         table.address(row.id(), audience, holders);
-        trail.record(TaskRecords.entry(row, row.routing() == TaskRow.Routing.FALLBACK ? TaskRecords.FELL_BACK : TaskRecords.REASSIGNED));
-        List<String> added = holders.stream().filter(it -> !notified.contains(it)).map(it -> Audience.key(Audience.NAMED, it)).toList();
+        trail.record(TaskRecords.entry(
+                row, row.routing() == TaskRow.Routing.FALLBACK ? TaskRecords.FELL_BACK : TaskRecords.REASSIGNED));
+        List<String> added = holders.stream()
+                .filter(it -> !notified.contains(it))
+                .map(it -> Audience.key(Audience.NAMED, it))
+                .toList();
         if (!added.isEmpty()) {
             announce(row, added);
         }
@@ -133,7 +186,8 @@ public class TaskProjection implements TaskWatcher {
     }
 
     private void announce(TaskRow row, List<String> audience) {
-        events.publishEvent(new TaskOpened(row.id(), row.process(), row.processInstance(), row.element(), row.initiative(), row.seat(), audience));
+        events.publishEvent(new TaskOpened(
+                row.id(), row.process(), row.processInstance(), row.element(), row.initiative(), row.seat(), audience));
     }
 
     /** Only a multi-instance task can belong to a seat. Looking for the variable elsewhere would cost a query for each scope. */

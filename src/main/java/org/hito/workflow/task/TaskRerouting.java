@@ -25,7 +25,10 @@ class TaskRerouting {
 
     @EventListener
     void on(TaskGroups.Changed group) {
-        refresh(task -> assignments.of(task.processDefinition(), task.element(), task.form()).groups().contains(group.key()));
+        refresh(task -> assignments
+                .of(task.processDefinition(), task.element(), task.form())
+                .groups()
+                .contains(group.key()));
     }
 
     @EventListener(PersonAdded.class)

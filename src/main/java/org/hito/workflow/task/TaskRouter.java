@@ -34,7 +34,12 @@ class TaskRouter {
     private final Initiatives initiatives;
     private final People people;
 
-    TaskRouter(List<TaskScopes> scopes, Assignees assignees, AudienceMembers members, Initiatives initiatives, People people) {
+    TaskRouter(
+            List<TaskScopes> scopes,
+            Assignees assignees,
+            AudienceMembers members,
+            Initiatives initiatives,
+            People people) {
         scopes.forEach(it -> it.processes().forEach(process -> modules.put(process, it)));
         this.assignees = assignees;
         this.members = members;
@@ -46,12 +51,19 @@ class TaskRouter {
         return Objects.requireNonNull(modules.get(process), () -> "No module handles the tasks of process " + process);
     }
 
-    Route route(String process, String businessKey, String element, @Nullable UUID seat, TaskAssignment assignment, TaskScope scope) {
+    Route route(
+            String process,
+            String businessKey,
+            String element,
+            @Nullable UUID seat,
+            TaskAssignment assignment,
+            TaskScope scope) {
         List<String> instead = module(process).instead(process, businessKey, element);
         if (!instead.isEmpty()) {
             return new Route(Routing.STANDARD, instead);
         }
-        boolean standard = assignment.includesDirector() && scope.holders().keySet().containsAll(assignment.groups());
+        boolean standard =
+                assignment.includesDirector() && scope.holders().keySet().containsAll(assignment.groups());
         if (!standard && TaskAssignment.isExtensible(process)) {
             List<String> keys = assignment.person().isEmpty()
                     ? keys(assignment.groups(), scope)
@@ -68,7 +80,9 @@ class TaskRouter {
                     sitting.forEach(it -> keys.add(Audience.key(Audience.OWNER, it)));
                 }
             } else if (seat != null && role.equals("adviser")) {
-                module(process).inPerson(process, businessKey, seat).ifPresent(it -> keys.add(Audience.key(Audience.PERSON, it)));
+                module(process)
+                        .inPerson(process, businessKey, seat)
+                        .ifPresent(it -> keys.add(Audience.key(Audience.PERSON, it)));
             } else if (scope.holders().containsKey(role)) {
                 keys.add(Audience.key(role, scope.holders().get(role)));
             }
@@ -99,7 +113,10 @@ class TaskRouter {
 
     /** The people in an audience who can sign in. */
     Set<UUID> holders(Collection<String> keys) {
-        return people.all(members.of(keys)).values().stream().filter(PersonView::enabled).map(PersonView::id).collect(Collectors.toSet());
+        return people.all(members.of(keys)).values().stream()
+                .filter(PersonView::enabled)
+                .map(PersonView::id)
+                .collect(Collectors.toSet());
     }
 
     static Route fallback(TaskScope scope) {

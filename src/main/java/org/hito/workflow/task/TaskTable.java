@@ -1,6 +1,5 @@
 package org.hito.workflow.task;
 
-import org.hito.platform.PastMoment;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
@@ -15,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.platform.PastMoment;
 import org.hito.platform.ReadOnce;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +45,8 @@ class TaskTable {
     /** One statement: the task and whom it is for. */
     /** What opens while its initiative is on hold rests with everything else there. */
     void insert(TaskRow task, Collection<String> audience) {
-        statement(task,
+        statement(
+                        task,
                         """
                         WITH task AS (
                           INSERT INTO inbox_task (id, process, process_definition, process_instance, business_key, element, form,
@@ -65,7 +66,8 @@ class TaskTable {
 
     /** Stores what a task's model determines. A draft of another form is deleted. */
     void update(TaskRow task) {
-        statement(task,
+        statement(
+                        task,
                         """
                         WITH undrafted AS (DELETE FROM inbox_draft d USING inbox_task t WHERE d.task = :id AND t.id = :id AND t.form <> :form)
                         UPDATE inbox_task SET process_definition = :definition, element = :element, form = :form, due = :due,
@@ -97,11 +99,16 @@ class TaskTable {
 
     /** The open tasks whose holders depend on groups and accounts. */
     List<TaskRow> routed() {
-        return jdbc.sql("SELECT * FROM inbox_task WHERE state = 'OPEN' AND routing IS NOT NULL ORDER BY id").query(ROW).list();
+        return jdbc.sql("SELECT * FROM inbox_task WHERE state = 'OPEN' AND routing IS NOT NULL ORDER BY id")
+                .query(ROW)
+                .list();
     }
 
     Optional<TaskRow> lockOpen(String id) {
-        return jdbc.sql("SELECT * FROM inbox_task WHERE id = ? AND state = 'OPEN' FOR UPDATE").param(id).query(ROW).optional();
+        return jdbc.sql("SELECT * FROM inbox_task WHERE id = ? AND state = 'OPEN' FOR UPDATE")
+                .param(id)
+                .query(ROW)
+                .optional();
     }
 
     /** The task with whom it is for, its draft and what was entered before, in one statement. */
@@ -199,7 +206,10 @@ class TaskTable {
     /** Whom tasks are for, by their ids. */
     Map<String, List<String>> audiences(Collection<String> tasks) {
         Map<String, List<String>> keys = new HashMap<>();
-        jdbc.sql(PastMoment.read() == null ? "SELECT task, key FROM inbox_audience WHERE task = ANY (?) ORDER BY key" : FORMER_AUDIENCES)
+        jdbc.sql(
+                        PastMoment.read() == null
+                                ? "SELECT task, key FROM inbox_audience WHERE task = ANY (?) ORDER BY key"
+                                : FORMER_AUDIENCES)
                 .param(tasks.toArray(String[]::new))
                 .query(row -> {
                     keys.computeIfAbsent(row.getString("task"), it -> new ArrayList<>())

@@ -67,7 +67,8 @@ class ReleaseVoteIT extends ReleaseTestBase {
 
     @BeforeEach
     void draftARelease() {
-        council = bodies.communityCouncil().orElseGet(() -> creation.initiative(creation.registered()).body());
+        council = bodies.communityCouncil()
+                .orElseGet(() -> creation.initiative(creation.registered()).body());
         chair = bodies.seats(council).get(0).holder();
         admin = as.view("admin").id();
         release = draft(Map.of(PHASE, shipped(PHASE).replace("Definir la visión", "Acordar la visión")));
@@ -78,9 +79,13 @@ class ReleaseVoteIT extends ReleaseTestBase {
         List<Difference> before = recordCheck.in(Set.of(), Set.of("model-release", "question", "ballot"));
         String round = submit();
         assertThat(read(chair, round).at("/papers/0/sha256").asString()).isEqualTo(release.hash());
-        assertThat(page(chair, round)).contains("Process release " + release.number(), release.path() + "/changes", "Changes: 1 in processes");
-        assertThat(page(chair, release.path() + "/changes")).contains("Definir la visión", "Acordar la visión", "data-note=\"UserTask_DefineVision\"");
-        assertThatThrownBy(() -> releases.save(release.id(), release.revision(), Map.of(), Set.of(PHASE))).isInstanceOf(StateMoved.class);
+        assertThat(page(chair, round))
+                .contains(
+                        "Process release " + release.number(), release.path() + "/changes", "Changes: 1 in processes");
+        assertThat(page(chair, release.path() + "/changes"))
+                .contains("Definir la visión", "Acordar la visión", "data-note=\"UserTask_DefineVision\"");
+        assertThatThrownBy(() -> releases.save(release.id(), release.revision(), Map.of(), Set.of(PHASE)))
+                .isInstanceOf(StateMoved.class);
         send(409, admin, release.path() + "/submit", null);
         send(409, admin, release.path() + "/activate", null);
 
@@ -94,11 +99,13 @@ class ReleaseVoteIT extends ReleaseTestBase {
         Answer.of(mvc, 404, get("/api" + round).with(as.person(community.person("other", "ADMINISTRATOR"))));
         send(409, chair, round + "/reopen", GROUNDS);
         send(200, admin, release.path() + "/activate", null);
-        UnpackedProof proof = UnpackedProof.of(Answer.bytes(mvc, 200, get("/api" + round + "/proof.zip").with(as.person(chair))), folder);
+        UnpackedProof proof = UnpackedProof.of(
+                Answer.bytes(mvc, 200, get("/api" + round + "/proof.zip").with(as.person(chair))), folder);
         assertThat(proof.text("papers/" + release.hash() + ".json")).contains(PHASE);
         assertThat(proof.text("papers/" + release.hash() + ".en.html")).contains("Step “Acordar la visión”");
         assertThat(proof.verify().exit()).isZero();
-        assertThat(recordCheck.in(Set.of(), Set.of("model-release", "question", "ballot"))).isSubsetOf(before);
+        assertThat(recordCheck.in(Set.of(), Set.of("model-release", "question", "ballot")))
+                .isSubsetOf(before);
     }
 
     @ParameterizedTest
@@ -122,8 +129,15 @@ class ReleaseVoteIT extends ReleaseTestBase {
         vote(Vote.APPROVE_WITH_CONDITIONS);
 
         assertThat(status()).isEqualTo(ReleaseStatus.APPROVED);
-        assertThat(page(admin, "/tasks/" + read(admin, "/tasks").at("/items/0/id").asString())).contains("Firmar el convenio");
-        assertThat(page(admin, "/conditions/" + read(admin, "/conditions").at("/items/0/id").asString())).contains("Firmar el convenio");
+        assertThat(page(
+                        admin,
+                        "/tasks/" + read(admin, "/tasks").at("/items/0/id").asString()))
+                .contains("Firmar el convenio");
+        assertThat(page(
+                        admin,
+                        "/conditions/"
+                                + read(admin, "/conditions").at("/items/0/id").asString()))
+                .contains("Firmar el convenio");
         assertThat(page(admin, release.path())).contains("Firmar el convenio");
     }
 
@@ -168,7 +182,9 @@ class ReleaseVoteIT extends ReleaseTestBase {
 
     @Test
     void pastResultsFollowTheReadRuleOfTheirAuditEntries() {
-        String foreign = checkedInitiative(community.council(BodyKind.PROMOTER_COUNCIL, "Otro consejo", 3, CouncilRule.SIMPLE).body());
+        String foreign = checkedInitiative(community
+                .council(BodyKind.PROMOTER_COUNCIL, "Otro consejo", 3, CouncilRule.SIMPLE)
+                .body());
         String own = checkedInitiative(council);
         release = draft(Map.of(TABLE, shipped(TABLE).replace("&gt;= 3", "&gt;= 0")));
         submit();
@@ -177,7 +193,9 @@ class ReleaseVoteIT extends ReleaseTestBase {
         assertThat(pastResults(admin).path("cases")).isEmpty();
         assertThat(pastResults(as.view("auditor").id()).toString()).contains(own, foreign, "Débil");
 
-        assertThat(page(chair, release.path() + "/changes")).contains(own, "Verdict: Weak").doesNotContain(foreign);
+        assertThat(page(chair, release.path() + "/changes"))
+                .contains(own, "Verdict: Weak")
+                .doesNotContain(foreign);
         send(200, admin, release.path() + "/withdraw", GROUNDS);
     }
 
@@ -193,7 +211,10 @@ class ReleaseVoteIT extends ReleaseTestBase {
 
     /** Returns the path of the round. */
     private String submit() {
-        return "/rounds/" + send(200, admin, release.path() + "/submit", null).path("round").asString();
+        return "/rounds/"
+                + send(200, admin, release.path() + "/submit", null)
+                        .path("round")
+                        .asString();
     }
 
     private void vote(Vote vote) {
@@ -214,11 +235,13 @@ class ReleaseVoteIT extends ReleaseTestBase {
     }
 
     private JsonNode send(int status, UUID person, String path, @Nullable String body) {
-        return JsonMapper.shared().readTree(Answer.of(mvc, status, post("/api" + path).with(as.person(person)), body));
+        return JsonMapper.shared()
+                .readTree(Answer.of(mvc, status, post("/api" + path).with(as.person(person)), body));
     }
 
     private JsonNode read(UUID person, String path) {
-        return JsonMapper.shared().readTree(Answer.of(mvc, 200, get("/api" + path).with(as.person(person))));
+        return JsonMapper.shared()
+                .readTree(Answer.of(mvc, 200, get("/api" + path).with(as.person(person))));
     }
 
     private String page(UUID person, String path) {

@@ -137,15 +137,19 @@ class FileSetTest {
     @Test
     void aNewKeyIsAnotherQuestion() {
         assertThat(lines(edit("\"key\": \"urgent\"", "\"key\": \"pressing\"")))
-                .containsExactly("ADDED Question “Urgent?”; Type: Yes or no; Required: No; Position: First", "REMOVED Question “Urgent?”");
+                .containsExactly(
+                        "ADDED Question “Urgent?”; Type: Yes or no; Required: No; Position: First",
+                        "REMOVED Question “Urgent?”");
     }
 
     @Test
     void reportsOnlyTheQuestionThatMoved() {
         List<String> rows = FILES.get(FORM).lines().toList();
-        String moved = rows.get(0) + rows.get(2) + rows.get(3) + "," + rows.get(1).replaceFirst(",$", "") + rows.get(4);
+        String moved =
+                rows.get(0) + rows.get(2) + rows.get(3) + "," + rows.get(1).replaceFirst(",$", "") + rows.get(4);
 
-        assertThat(lines(edit(FILES.get(FORM), moved))).containsExactly("CHANGED Question “Urgent?”; Position: First → After “Cost”");
+        assertThat(lines(edit(FILES.get(FORM), moved)))
+                .containsExactly("CHANGED Question “Urgent?”; Position: First → After “Cost”");
     }
 
     @ParameterizedTest
@@ -160,7 +164,9 @@ class FileSetTest {
         FileSet shipped = new FileSet(ShippedModels.files(), spanish);
         FileSet nothing = new FileSet(Map.of(), spanish);
 
-        assertThat(shipped.changesSince(nothing)).extracting(FileChanges::status).containsOnly(Status.ADDED);
+        assertThat(shipped.changesSince(nothing))
+                .extracting(FileChanges::status)
+                .containsOnly(Status.ADDED);
         assertThat(nothing.changesSince(shipped))
                 .filteredOn(it -> it.status() == Status.REMOVED)
                 .hasSize(ShippedModels.files().size())
@@ -192,7 +198,8 @@ class FileSetTest {
         return file.changes().stream()
                 .map(change -> change.status() + " " + change.title()
                         + change.details().stream()
-                                .map(it -> "; " + it.label() + ": " + (it.before() == null ? "" : it.before() + " → ") + it.after())
+                                .map(it -> "; " + it.label() + ": " + (it.before() == null ? "" : it.before() + " → ")
+                                        + it.after())
                                 .collect(Collectors.joining()))
                 .toList();
     }

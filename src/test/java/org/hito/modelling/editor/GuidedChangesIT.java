@@ -11,9 +11,9 @@ import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.region.ModelFault;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 
 /** The common changes, made with plain form posts. */
 class GuidedChangesIT extends ReleaseTestBase {
@@ -38,10 +38,22 @@ class GuidedChangesIT extends ReleaseTestBase {
 
     @Test
     void aQuestionIsRewordedInBothLanguages() throws Exception {
-        send(change(FORM, "decision", "label=¿Se <b>cumplió</b>?", "labelEnglish=Was it met?", "required=true", "options[0].label=Cumplida", "options[0].labelEnglish=Met", "options[1].label=Pendiente"), 302);
+        send(
+                change(
+                        FORM,
+                        "decision",
+                        "label=¿Se <b>cumplió</b>?",
+                        "labelEnglish=Was it met?",
+                        "required=true",
+                        "options[0].label=Cumplida",
+                        "options[0].labelEnglish=Met",
+                        "options[1].label=Pendiente"),
+                302);
 
-        assertThat(send(get("/preview", FORM).header("Accept-Language", "es"), 200)).contains("¿Se &lt;b&gt;cumplió", "Cumplida");
-        assertThat(send(get("/preview", FORM).header("Accept-Language", "en"), 200)).contains("Was it met?", "Pendiente");
+        assertThat(send(get("/preview", FORM).header("Accept-Language", "es"), 200))
+                .contains("¿Se &lt;b&gt;cumplió", "Cumplida");
+        assertThat(send(get("/preview", FORM).header("Accept-Language", "en"), 200))
+                .contains("Was it met?", "Pendiente");
         assertThat(releases.problems(draft)).isEmpty();
     }
 
@@ -50,7 +62,13 @@ class GuidedChangesIT extends ReleaseTestBase {
         String vision = "forms/creation/define-vision.form";
         send(change(vision, "vision", "label=Visión"), 302);
 
-        assertThat(file(vision).schema().orElseThrow().field("vision").orElseThrow().required()).isFalse();
+        assertThat(file(vision)
+                        .schema()
+                        .orElseThrow()
+                        .field("vision")
+                        .orElseThrow()
+                        .required())
+                .isFalse();
         assertThat(releases.problems(draft)).isEmpty();
 
         send(change("forms/creation/identify-actors.form", "actors.name", "label=Nombre"), 302);
@@ -60,16 +78,33 @@ class GuidedChangesIT extends ReleaseTestBase {
 
     @Test
     void unchangedEnglishIsKeptWhenTheSpanishChanges() throws Exception {
-        send(change(FORM, "grounds", "label=¿Qué quedó pendiente?", "labelEnglish=What is missing?", "required=true"), 302);
+        send(
+                change(
+                        FORM,
+                        "grounds",
+                        "label=¿Qué quedó pendiente?",
+                        "labelEnglish=What is missing?",
+                        "required=true"),
+                302);
 
         assertThat(text(ENGLISH)).isEqualTo("council.verify-condition.grounds=What is missing?\n");
     }
 
     @Test
     void bothSidesOfAThresholdChangeTogether() throws Exception {
-        send(change(TABLE, "1-1", "value=5", "rules[0].description=Cinco", "rules[1].description=Pocas", "rules[2].description=Solas"), 302);
+        send(
+                change(
+                        TABLE,
+                        "1-1",
+                        "value=5",
+                        "rules[0].description=Cinco",
+                        "rules[1].description=Pocas",
+                        "rules[2].description=Solas"),
+                302);
 
-        assertThat(file(TABLE).xml().all("rule")).extracting(it -> ModelXml.text(it, "text")).startsWith(">= 5", "< 5", ">= 5");
+        assertThat(file(TABLE).xml().all("rule"))
+                .extracting(it -> ModelXml.text(it, "text"))
+                .startsWith(">= 5", "< 5", ">= 5");
         assertThat(releases.problems(draft)).isEmpty();
     }
 
@@ -86,17 +121,30 @@ class GuidedChangesIT extends ReleaseTestBase {
     @Test
     void aStepCanDependOnAnAnswerOfAnAddedStep() throws Exception {
         send(step("UserTask_MapCluster", "name=Estimar costos", "who=director", "condition=ALWAYS"), 302);
-        send(step("UserTask_DefineVision", "name=Revisar costos", "who=@admin", "dueDays=5", "condition=costoTotal >=", "limit=1000"), 302);
+        send(
+                step(
+                        "UserTask_DefineVision",
+                        "name=Revisar costos",
+                        "who=@admin",
+                        "dueDays=5",
+                        "condition=costoTotal >=",
+                        "limit=1000"),
+                302);
 
         assertThat(releases.problems(draft)).isEmpty();
-        assertThat(text(PROCESS)).contains("${costoTotal &gt;= 1000}", "camunda:dueDate=\"P5D\"", "camunda:assignee=\"admin\"");
-        assertThat(send(get("/preview", PROCESS).param("element", "UserTask_RevisarCostos"), 200)).contains("Revisar costos", "Indique el costo.", "costoTotal2");
-        assertThat(conditions.after(file(PROCESS), "UserTask_MapCluster")).isNotEmpty().noneMatch(it -> it.expression().startsWith("costoTotal"));
+        assertThat(text(PROCESS))
+                .contains("${costoTotal &gt;= 1000}", "camunda:dueDate=\"P5D\"", "camunda:assignee=\"admin\"");
+        assertThat(send(get("/preview", PROCESS).param("element", "UserTask_RevisarCostos"), 200))
+                .contains("Revisar costos", "Indique el costo.", "costoTotal2");
+        assertThat(conditions.after(file(PROCESS), "UserTask_MapCluster"))
+                .isNotEmpty()
+                .noneMatch(it -> it.expression().startsWith("costoTotal"));
     }
 
     @Test
     void invalidInputIsShownAgainAndChangesNothing() throws Exception {
-        assertThat(send(step("UserTask_MapCluster", "name=Mi paso", "who=nobody", "condition=true"), 422)).contains("form-errors", "Mi paso");
+        assertThat(send(step("UserTask_MapCluster", "name=Mi paso", "who=nobody", "condition=true"), 422))
+                .contains("form-errors", "Mi paso");
         send(post("/edit", PROCESS, "version=" + texts.version(file(PROCESS)), "content=<broken"), 400);
         send(get("/edit/change", PROCESS).param("element", "StartEvent_PhaseStarted"), 404);
         send(get("/edit", ENGLISH), 404);
@@ -118,7 +166,14 @@ class GuidedChangesIT extends ReleaseTestBase {
 
     @Test
     void theEnglishOfARemovedStepIsRemovedToo() throws Exception {
-        send(step("UserTask_MapCluster", "name=Estimar costos", "nameEnglish=Estimate costs", "who=director", "condition=ALWAYS"), 302);
+        send(
+                step(
+                        "UserTask_MapCluster",
+                        "name=Estimar costos",
+                        "nameEnglish=Estimate costs",
+                        "who=director",
+                        "condition=ALWAYS"),
+                302);
         assertThat(texts.english(file(PROCESS))).containsValue("Estimate costs");
 
         send(post("/edit", PROCESS, "version=" + texts.version(file(PROCESS)), "content=" + shipped(PROCESS)), 200);
@@ -147,7 +202,11 @@ class GuidedChangesIT extends ReleaseTestBase {
     void onlyAdministratorsEditAndOnlyDrafts() throws Exception {
         for (String user : List.of("auditor", "director")) {
             for (String path : List.of("/edit", "/edit/change", "/edit/new")) {
-                assertThat(mvc.perform(post(path, FORM).with(as.visitor(user))).andReturn().getResponse().getStatus()).isIn(403, 404);
+                assertThat(mvc.perform(post(path, FORM).with(as.visitor(user)))
+                                .andReturn()
+                                .getResponse()
+                                .getStatus())
+                        .isIn(403, 404);
             }
         }
         draft = releases.active();
@@ -155,12 +214,18 @@ class GuidedChangesIT extends ReleaseTestBase {
     }
 
     private MockHttpServletRequestBuilder step(String after, String... fields) {
-        return change(PROCESS, after, fields).param("instructions", "Indique el costo.")
-                .param("questions[0].label", "Costo total").param("questions[0].type", "NUMBER").param("questions[0].required", "true");
+        return change(PROCESS, after, fields)
+                .param("instructions", "Indique el costo.")
+                .param("questions[0].label", "Costo total")
+                .param("questions[0].type", "NUMBER")
+                .param("questions[0].required", "true");
     }
 
     private MockHttpServletRequestBuilder change(String name, String element, String... fields) {
-        return post("/edit/change", name, fields).param("element", element).param("_action", "save").param("_version", texts.version(file(name)));
+        return post("/edit/change", name, fields)
+                .param("element", element)
+                .param("_action", "save")
+                .param("_version", texts.version(file(name)));
     }
 
     private MockHttpServletRequestBuilder post(String path, String name, String... fields) {
@@ -174,7 +239,8 @@ class GuidedChangesIT extends ReleaseTestBase {
     }
 
     private String send(MockHttpServletRequestBuilder request, int status) throws Exception {
-        var response = mvc.perform(request.with(as.visitor("admin"))).andReturn().getResponse();
+        var response =
+                mvc.perform(request.with(as.visitor("admin"))).andReturn().getResponse();
         assertThat(response.getStatus()).isEqualTo(status);
         return response.getContentAsString();
     }

@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
-import org.hito.workflow.engine.ShippedModels;
 import org.camunda.bpm.model.bpmn.instance.Lane;
+import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.region.TaskAssignment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,11 +25,14 @@ import org.w3c.dom.Element;
 class StepInsertionTest {
 
     private static final Wording NAME = new Wording("Revisión jurídica", "Legal review");
-    private static final StepInsertion.Condition CONDITION = new StepInsertion.Condition("needsPermit", Wording.same("¿Permiso?"), Wording.YES);
+    private static final StepInsertion.Condition CONDITION =
+            new StepInsertion.Condition("needsPermit", Wording.same("¿Permiso?"), Wording.YES);
 
     static Stream<String> processes() {
         return ShippedModels.files().keySet().stream()
-                .filter(it -> it.endsWith(".bpmn") && TaskAssignment.isExtensible(ModelXml.id(model(it).first("process"))) && !StepInsertion.predecessors(model(it)).isEmpty());
+                .filter(it -> it.endsWith(".bpmn")
+                        && TaskAssignment.isExtensible(ModelXml.id(model(it).first("process")))
+                        && !StepInsertion.predecessors(model(it)).isEmpty());
     }
 
     @ParameterizedTest
@@ -50,40 +53,52 @@ class StepInsertionTest {
         new StepInsertion(model, "UserTask_MapCluster").insert(step("legal", null));
         new StepInsertion(model, "UserTask_ReworkStep").insert(step("legal", CONDITION));
 
-        assertThat(Bpmn.readModelFromStream(new ByteArrayInputStream(model.bytes())).<Lane>getModelElementById("Lane_Juridica").getFlowNodeRefs())
-                .extracting(FlowNode::getId).containsExactly("UserTask_RevisionJuridica", "UserTask_RevisionJuridica2");
+        assertThat(Bpmn.readModelFromStream(new ByteArrayInputStream(model.bytes()))
+                        .<Lane>getModelElementById("Lane_Juridica")
+                        .getFlowNodeRefs())
+                .extracting(FlowNode::getId)
+                .containsExactly("UserTask_RevisionJuridica", "UserTask_RevisionJuridica2");
     }
 
     private static void insertAndCheck(String file, String after, String who, StepInsertion.Condition condition) {
         ModelXml model = model(file);
         new StepInsertion(model, after).insert(step(who, condition));
-        assertThat(flaws(model)).as("after %s for %s if %s", after, who, condition).isEmpty();
+        assertThat(flaws(model))
+                .as("after %s for %s if %s", after, who, condition)
+                .isEmpty();
     }
 
     private static List<String> flaws(ModelXml model) {
         DiagramCanvas canvas = new DiagramCanvas(model);
-        Map<String, Rectangle> nodes = model.all("*").stream().filter(it -> it.getLocalName().matches(".*(Task|Gateway|Event|Activity)"))
+        Map<String, Rectangle> nodes = model.all("*").stream()
+                .filter(it -> it.getLocalName().matches(".*(Task|Gateway|Event|Activity)"))
                 .collect(Collectors.toMap(ModelXml::id, canvas::bounds));
         List<String> flaws = new ArrayList<>();
         for (Element flow : model.all("sequenceFlow")) {
             List<Point> route = canvas.waypoints(flow);
             nodes.forEach((id, box) -> {
-                boolean connected = id.equals(flow.getAttribute("sourceRef")) || id.equals(flow.getAttribute("targetRef"));
+                boolean connected =
+                        id.equals(flow.getAttribute("sourceRef")) || id.equals(flow.getAttribute("targetRef"));
                 if (DiagramCanvas.crosses(route, grown(box, connected ? 2 : -2)) != connected) {
                     flaws.add(ModelXml.id(flow) + (connected ? " misses " : " crosses ") + id);
                 }
             });
-            if (IntStream.range(1, route.size()).anyMatch(i -> route.get(i).x != route.get(i - 1).x && route.get(i).y != route.get(i - 1).y)) {
+            if (IntStream.range(1, route.size())
+                    .anyMatch(i -> route.get(i).x != route.get(i - 1).x && route.get(i).y != route.get(i - 1).y)) {
                 flaws.add(ModelXml.id(flow) + " is diagonal");
             }
         }
         for (Element reference : model.all("flowNodeRef")) {
             Rectangle box = nodes.get(reference.getTextContent());
-            if (box != null && !canvas.bounds((Element) reference.getParentNode()).contains(box)) {
+            if (box != null
+                    && !canvas.bounds((Element) reference.getParentNode()).contains(box)) {
                 flaws.add(reference.getTextContent() + " is outside its lane");
             }
         }
-        if (nodes.values().stream().filter(nodes.get("UserTask_RevisionJuridica")::intersects).count() > 1) {
+        if (nodes.values().stream()
+                        .filter(nodes.get("UserTask_RevisionJuridica")::intersects)
+                        .count()
+                > 1) {
             flaws.add("the step covers a node");
         }
         return flaws;

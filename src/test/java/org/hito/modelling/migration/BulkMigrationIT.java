@@ -34,7 +34,8 @@ class BulkMigrationIT extends MigrationTestBase {
 
     @Test
     void theResultMatchesTheRehearsalAfterAKilledConnection() throws SQLException {
-        ModelRelease source = activate(phase().replace("Valorar el entorno", "Estudiar el entorno").files());
+        ModelRelease source = activate(
+                phase().replace("Valorar el entorno", "Estudiar el entorno").files());
         List<Stage> early = several(24, "formulate-hypothesis");
         List<Stage> late = several(20, "assess-environment");
         List<Stage> voting = several(6, "submit-milestone");
@@ -52,19 +53,27 @@ class BulkMigrationIT extends MigrationTestBase {
         call(admin, 202, bulk + "/rehearsal", Map.of());
         assertThat(finished(source)).isEqualTo(new BulkProgress(0, 51, 0, 0, 0));
         assertThat(read(admin, bulk)).contains("Migrar 51 iniciativas", "Revisión jurídica");
-        Map<String, List<String>> rehearsed = JSON.readTree(read(admin, "/api" + bulk + "?limit=100")).path("items").valueStream()
+        Map<String, List<String>> rehearsed = JSON.readTree(read(admin, "/api" + bulk + "?limit=100"))
+                .path("items")
+                .valueStream()
                 .collect(Collectors.toMap(it -> it.path("initiative").asString(), MigrationTestBase::changes));
         creation.work(movesOn);
 
-        Stage victim = late.stream().sorted(Comparator.comparing(it -> it.initiative().toString())).toList().get(10);
+        Stage victim = late.stream()
+                .sorted(Comparator.comparing(it -> it.initiative().toString()))
+                .toList()
+                .get(10);
         List<String> untouched = state(victim);
-        try (Connection blocker = database.getConnection(); Statement sql = blocker.createStatement()) {
-            // The task row is updated after the engine has migrated the instance, so the worker stops with half of the work done.
+        try (Connection blocker = database.getConnection();
+                Statement sql = blocker.createStatement()) {
+            // The task row is updated after the engine has migrated the instance, so the worker stops with half of the
+            // work done.
             blocker.setAutoCommit(false);
             sql.execute("SELECT 1 FROM inbox_task WHERE initiative = '%s' FOR UPDATE".formatted(victim.initiative()));
             call(admin, 202, bulk, request);
             await().atMost(PATIENCE).until(() -> sql.executeQuery(
-                    "SELECT pg_terminate_backend(pid) FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))").next());
+                            "SELECT pg_terminate_backend(pid) FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))")
+                    .next());
             assertThat(queue.progress(source.id()).migrated()).isBetween(10, 49);
             assertThat(state(victim)).isEqualTo(untouched);
             assertThat(read(admin, bulk)).contains("Migración en curso");
@@ -78,7 +87,12 @@ class BulkMigrationIT extends MigrationTestBase {
             command(stage, "resume");
         }
         verify(early, rehearsed, List.of(), "formulate-hypothesis");
-        verify(late, rehearsed, List.of("STEP_SKIPPED Task_review", "TASK_RENAMED " + SECOND), "assess-environment", "review");
+        verify(
+                late,
+                rehearsed,
+                List.of("STEP_SKIPPED Task_review", "TASK_RENAMED " + SECOND),
+                "assess-environment",
+                "review");
         verify(voting, rehearsed, List.of("VOTE_UNCHANGED council-approval"));
         for (Stage stage : voting) {
             creation.council(stage, Vote.APPROVE);
@@ -94,7 +108,8 @@ class BulkMigrationIT extends MigrationTestBase {
         return await().atMost(PATIENCE).until(() -> queue.progress(source.id()), it -> it.waiting() == 0);
     }
 
-    private void verify(List<Stage> stages, Map<String, List<String>> rehearsed, List<String> changes, String... tasks) {
+    private void verify(
+            List<Stage> stages, Map<String, List<String>> rehearsed, List<String> changes, String... tasks) {
         for (Stage stage : stages) {
             assertThat(rehearsed.get(stage.initiative().toString())).isEqualTo(changes);
             assertThat(creation.waiting(stage)).containsExactlyInAnyOrder(tasks);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
 
-import tools.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.event.ApplicationEvents;
 import org.springframework.test.context.event.RecordApplicationEvents;
+import tools.jackson.databind.JsonNode;
 
 /** The migration of one initiative. */
 @RecordApplicationEvents
@@ -62,12 +62,15 @@ class MigrationIT extends MigrationTestBase {
     @Test
     void aCatchUpTaskComesBeforeTheVoteAndStartsNothingAgain() {
         Stage stage = at("submit-milestone");
-        activate(withReview().reminder("Task_review", "P2D", "remindDelegate", "").files());
+        activate(withReview()
+                .reminder("Task_review", "P2D", "remindDelegate", "")
+                .files());
         assertThat(migrate(stage, "CATCH_UP")).containsExactly(SKIPPED);
         activate(withReview().files());
         assertThat(migrate(stage, "CATCH_UP")).containsExactly("TIMER_CHANGED Timer");
 
-        assertThatThrownBy(() -> creation.workOn(stage, "submit-milestone")).hasMessage("problem.migration.catch-up-first");
+        assertThatThrownBy(() -> creation.workOn(stage, "submit-milestone"))
+                .hasMessage("problem.migration.catch-up-first");
         creation.workOn(stage, "review", data -> data.put("opinion", "Sin reparos"));
         assertThat(creation.waiting(stage)).containsExactly("submit-milestone");
         creation.work(stage);
@@ -78,10 +81,13 @@ class MigrationIT extends MigrationTestBase {
     @Test
     void aCatchUpTaskOfTheLifecycleComesBeforeTheSubmissionOfThePhase() {
         Stage stage = at("submit-milestone");
-        activateUnchecked(new ChangedProcess("creation/initiative-lifecycle").step("StartEvent_InitiativeRegistered", "review", DIRECTOR).files());
+        activateUnchecked(new ChangedProcess("creation/initiative-lifecycle")
+                .step("StartEvent_InitiativeRegistered", "review", DIRECTOR)
+                .files());
         assertThat(migrate(stage, "CATCH_UP")).containsExactly(SKIPPED);
 
-        assertThatThrownBy(() -> creation.workOn(stage, "submit-milestone")).hasMessage("problem.migration.catch-up-first");
+        assertThatThrownBy(() -> creation.workOn(stage, "submit-milestone"))
+                .hasMessage("problem.migration.catch-up-first");
         creation.workOn(stage, "review");
 
         reachesOneVote(stage);
@@ -92,7 +98,9 @@ class MigrationIT extends MigrationTestBase {
         Stage stage = at("submit-milestone");
         creation.work(stage);
         creation.council(stage, Vote.RETURN);
-        activateUnchecked(withCheckbox(new Rewiring(withReview().step(SECOND, "permit", DIRECTOR)).onlyIf("Task_permit", "${needsPermit}").files()));
+        activateUnchecked(withCheckbox(new Rewiring(withReview().step(SECOND, "permit", DIRECTOR))
+                .onlyIf("Task_permit", "${needsPermit}")
+                .files()));
 
         assertThat(migrate(stage, "CATCH_UP")).containsExactly("STEP_SKIPPED Task_permit", SKIPPED);
 
@@ -109,11 +117,14 @@ class MigrationIT extends MigrationTestBase {
         Stage stage = at("review");
         creation.work(stage, data -> data.put("needsPermit", false));
         creation.work(stage);
-        activateUnchecked(withCheckbox(new Rewiring(withReview().step(SECOND, "permit", DIRECTOR)).onlyIf("Task_permit", "${needsPermit}").files()));
+        activateUnchecked(withCheckbox(new Rewiring(withReview().step(SECOND, "permit", DIRECTOR))
+                .onlyIf("Task_permit", "${needsPermit}")
+                .files()));
         assertThat(migrate(stage, "CATCH_UP")).isEmpty();
 
         Map<String, Object> data = Map.of("opinion", "Otra", "needsPermit", true, "correctionGrounds", GROUNDS);
-        JsonNode problem = call(stage.director(), 409, path(stage) + "/dossier/review/correction", Map.of("data", data));
+        JsonNode problem =
+                call(stage.director(), 409, path(stage) + "/dossier/review/correction", Map.of("data", data));
 
         assertThat(problem.path("detail").asString()).contains("determina los pasos");
     }
@@ -134,7 +145,8 @@ class MigrationIT extends MigrationTestBase {
 
         assertThat(dossier(stage, 1)).contains("Pasos eximidos", "Revisión jurídica", GROUNDS);
         assertThat(dossier(stage, 2)).doesNotContain("Pasos eximidos");
-        assertThat(read(stage.director(), path(stage) + "/dossier.pdf?phase=MOBILISATION&round=1")).startsWith("%PDF");
+        assertThat(read(stage.director(), path(stage) + "/dossier.pdf?phase=MOBILISATION&round=1"))
+                .startsWith("%PDF");
         assertThat(read(stage.director(), path(stage) + "/history")).contains("migró la iniciativa");
         String change = "UPDATE inbox_waiver SET grounds = ? WHERE initiative = ?";
         jdbc.sql(change).params("Otro", stage.initiative()).update();
@@ -149,7 +161,9 @@ class MigrationIT extends MigrationTestBase {
             creation.workUntilNothingWaits(stage);
             creation.council(stage, Vote.APPROVE);
         }
-        activate(new ChangedProcess("operation/operating-year").step("StartEvent_YearBegun", "review", DIRECTOR).files());
+        activate(new ChangedProcess("operation/operating-year")
+                .step("StartEvent_YearBegun", "review", DIRECTOR)
+                .files());
         assertThat(migrate(stage, "WAIVE")).containsExactly(SKIPPED);
 
         creation.workOn(stage, "plan-year");
@@ -167,7 +181,8 @@ class MigrationIT extends MigrationTestBase {
         command(stage, "hold");
         activate(phase().step(FIRST, "other", DIRECTOR).files());
 
-        assertThat(migrate(stage, "WAIVE")).containsExactly("TASK_REMOVED Task_review", "TASK_ADDED Task_other", "DRAFT_CHANGED Task_review");
+        assertThat(migrate(stage, "WAIVE"))
+                .containsExactly("TASK_REMOVED Task_review", "TASK_ADDED Task_other", "DRAFT_CHANGED Task_review");
 
         assertThat(creation.waiting(stage)).isEmpty();
         assertThat(read(stage.director(), "/api" + path(stage) + "/processes")).contains("SUSPENDED");
@@ -178,7 +193,8 @@ class MigrationIT extends MigrationTestBase {
 
     @Test
     void removingTheLastStepOpensTheVoteButNotOnHold() {
-        activateUnchecked(phase().step("UserTask_SubmitMilestone", "review", DIRECTOR).files());
+        activateUnchecked(
+                phase().step("UserTask_SubmitMilestone", "review", DIRECTOR).files());
         Stage stage = at("review");
         activate(Map.of());
         command(stage, "hold");
@@ -192,7 +208,8 @@ class MigrationIT extends MigrationTestBase {
 
     @Test
     void itRepairsAnInitiativeThatAFaultyModelBlocked() {
-        activateUnchecked(new Rewiring(withReview()).onlyIf("Task_review", "${neverSet}").files());
+        activateUnchecked(
+                new Rewiring(withReview()).onlyIf("Task_review", "${neverSet}").files());
         Stage stage = at("formulate-hypothesis");
         assertThatThrownBy(() -> creation.work(stage)).isInstanceOf(RuntimeException.class);
         activate(Map.of());
@@ -208,7 +225,9 @@ class MigrationIT extends MigrationTestBase {
         Stage voting = at("submit-milestone");
         creation.work(voting);
         Map<String, String> files = new Rewiring(phase()).voteBefore(SECOND).files();
-        files.putAll(new Rewiring(new ChangedProcess("creation/initiative-lifecycle")).remove("CallActivity_ApproveMobilisation").files());
+        files.putAll(new Rewiring(new ChangedProcess("creation/initiative-lifecycle"))
+                .remove("CallActivity_ApproveMobilisation")
+                .files());
         activateUnchecked(files);
         List<String> before = state(working);
 
@@ -226,7 +245,9 @@ class MigrationIT extends MigrationTestBase {
         List<Stage> asked = List.of(at("review"), at("review"), at("review"));
         asked.forEach(it -> creation.work(it, data -> data.put("needsPermit", !it.equals(asked.get(1)))));
         asked.subList(0, 2).forEach(creation::work);
-        activateUnchecked(withCheckbox(new Rewiring(withReview().step(SECOND, "permit", DIRECTOR)).onlyIf("Task_permit", "${needsPermit}").files()));
+        activateUnchecked(withCheckbox(new Rewiring(withReview().step(SECOND, "permit", DIRECTOR))
+                .onlyIf("Task_permit", "${needsPermit}")
+                .files()));
 
         assertThat(migrate(asked.get(0), "CATCH_UP")).containsExactly("STEP_SKIPPED Task_permit");
         assertThat(migrate(asked.get(1), "CATCH_UP")).isEmpty();
@@ -247,7 +268,8 @@ class MigrationIT extends MigrationTestBase {
     @Test
     void aParallelBranchCanBeAddedAndRemoved() {
         Stage before = at("assess-environment");
-        activateUnchecked(new Rewiring(withReview()).parallelWithNext("Task_review").files());
+        activateUnchecked(
+                new Rewiring(withReview()).parallelWithNext("Task_review").files());
         assertThat(migrate(before, "CATCH_UP")).containsExactly(SKIPPED);
         creation.workOn(before, "assess-environment");
         creation.workOn(before, "review");
@@ -279,13 +301,23 @@ class MigrationIT extends MigrationTestBase {
                 read(stage.director(), "/api" + path(stage) + "/processes" + day),
                 read(stage.director(), path(stage) + day).replaceAll("(?s).*id=\"page\"|</main>.*", ""));
         List<String> before = past.get();
-        activate(phase().step(FIRST, "review", "camunda:candidateGroups=\"director,professional\" camunda:dueDate=\"P5D\"")
-                .replace("Revisión jurídica", "Concepto legal").files());
+        activate(phase().step(
+                        FIRST, "review", "camunda:candidateGroups=\"director,professional\" camunda:dueDate=\"P5D\"")
+                .replace("Revisión jurídica", "Concepto legal")
+                .files());
 
-        assertThat(migrate(stage, "CATCH_UP")).containsExactly("TASK_RENAMED Task_review", "FORM_CHANGED Task_review",
-                "HOLDERS_CHANGED Task_review", "DUE_DATE_CHANGED Task_review", "DRAFT_CHANGED Task_review");
+        assertThat(migrate(stage, "CATCH_UP"))
+                .containsExactly(
+                        "TASK_RENAMED Task_review",
+                        "FORM_CHANGED Task_review",
+                        "HOLDERS_CHANGED Task_review",
+                        "DUE_DATE_CHANGED Task_review",
+                        "DRAFT_CHANGED Task_review");
 
-        assertThat(read(creation.member(stage, "PROFESSIONAL"), "/tasks/" + creation.open(stage).get(0).id())).contains("Concepto legal", "A medias");
+        assertThat(read(
+                        creation.member(stage, "PROFESSIONAL"),
+                        "/tasks/" + creation.open(stage).get(0).id()))
+                .contains("Concepto legal", "A medias");
         assertThat(past.get()).isEqualTo(before);
     }
 
@@ -295,7 +327,9 @@ class MigrationIT extends MigrationTestBase {
         creation.work(stage);
         List<String> item = List.of(creation.openRound(stage).item().id().toString());
         Set<String> before = modelsUsed.of(item);
-        activate(new ChangedProcess("creation/initiative-lifecycle").step("CallActivity_Mobilisation", "review", DIRECTOR).files());
+        activate(new ChangedProcess("creation/initiative-lifecycle")
+                .step("CallActivity_Mobilisation", "review", DIRECTOR)
+                .files());
 
         assertThat(migrate(stage, "CATCH_UP")).containsExactly(SKIPPED, "VOTE_UNCHANGED council-approval");
 
@@ -341,22 +375,40 @@ class MigrationIT extends MigrationTestBase {
         creation.work(stage);
         call(admin, 409, migration, rehearsed);
 
-        assertThat(Answer.of(mvc, 200, post(migration + "/rehearsal").param("release", active.toString()).with(as.visitor(admin))))
+        assertThat(Answer.of(
+                        mvc,
+                        200,
+                        post(migration + "/rehearsal")
+                                .param("release", active.toString())
+                                .with(as.visitor(admin))))
                 .contains("Paso omitido", "Revisión jurídica");
-        Answer.of(mvc, 302, post(migration).param("release", active.toString()).param("grounds", GROUNDS).param("skipped", "WAIVE").with(as.visitor(admin)));
+        Answer.of(
+                mvc,
+                302,
+                post(migration)
+                        .param("release", active.toString())
+                        .param("grounds", GROUNDS)
+                        .param("skipped", "WAIVE")
+                        .with(as.visitor(admin)));
         assertThat(read(stage.director(), migration)).contains("No hay nada por migrar", GROUNDS);
     }
 
     private static Map<String, String> withCheckbox(Map<String, String> files) {
-        files.computeIfPresent("forms/creation/review.form", (name, form) -> form.replace("\"components\": [",
-                """
+        files.computeIfPresent(
+                "forms/creation/review.form",
+                (name, form) -> form.replace(
+                        "\"components\": [",
+                        """
                 "components": [{"id": "Field_0", "type": "checkbox", "key": "needsPermit", "label": "Requiere permiso"},
                 """));
         return files;
     }
 
     private void saveDraft(Stage stage, Map<String, Object> data) {
-        Answer.of(mvc, 204, put("/api/tasks/{id}/draft", creation.open(stage).get(0).id()).with(as.person(stage.director())),
+        Answer.of(
+                mvc,
+                204,
+                put("/api/tasks/{id}/draft", creation.open(stage).get(0).id()).with(as.person(stage.director())),
                 JSON.writeValueAsString(Map.of("data", data)));
     }
 
@@ -371,7 +423,8 @@ class MigrationIT extends MigrationTestBase {
     }
 
     private List<String> timers(Stage stage) {
-        return jdbc.sql("SELECT j.id_ FROM act_ru_job j JOIN engine_process p ON p.id = j.process_instance_id_ WHERE p.about = ? ORDER BY 1")
+        return jdbc.sql(
+                        "SELECT j.id_ FROM act_ru_job j JOIN engine_process p ON p.id = j.process_instance_id_ WHERE p.about = ? ORDER BY 1")
                 .param(stage.initiative().toString())
                 .query(String.class)
                 .list();

@@ -74,7 +74,11 @@ abstract class MigrationTestBase extends ReleaseTestBase {
     }
 
     JsonNode rehearse(Stage stage) {
-        return call(stage.director(), 200, path(stage) + "/migration/rehearsal", Map.of("release", releases.active().id()));
+        return call(
+                stage.director(),
+                200,
+                path(stage) + "/migration/rehearsal",
+                Map.of("release", releases.active().id()));
     }
 
     Map<String, Object> request(String skipped) {
@@ -86,12 +90,14 @@ abstract class MigrationTestBase extends ReleaseTestBase {
         List<String> before = state(stage);
         JsonNode rehearsal = rehearse(stage);
         assertThat(state(stage)).isEqualTo(before);
-        assertThat(call(stage.director(), 200, path(stage) + "/migration", request(skipped))).isEqualTo(rehearsal);
+        assertThat(call(stage.director(), 200, path(stage) + "/migration", request(skipped)))
+                .isEqualTo(rehearsal);
         return changes(rehearsal);
     }
 
     static List<String> changes(JsonNode report) {
-        return report.path("changes").valueStream()
+        return report.path("changes")
+                .valueStream()
                 .map(it -> it.path("kind").asString() + " " + it.path("element").asString())
                 .filter(it -> !it.startsWith("PROCESS_MIGRATED"))
                 .toList();
@@ -99,7 +105,8 @@ abstract class MigrationTestBase extends ReleaseTestBase {
 
     /** The rows of its tasks and instances. */
     List<String> state(Stage stage) {
-        return jdbc.sql("SELECT t::text FROM inbox_task t WHERE initiative = ? UNION SELECT p::text FROM engine_process p WHERE about = ? ORDER BY 1")
+        return jdbc.sql(
+                        "SELECT t::text FROM inbox_task t WHERE initiative = ? UNION SELECT p::text FROM engine_process p WHERE about = ? ORDER BY 1")
                 .params(stage.initiative(), stage.initiative().toString())
                 .query(String.class)
                 .list();
@@ -110,7 +117,8 @@ abstract class MigrationTestBase extends ReleaseTestBase {
     }
 
     JsonNode call(UUID person, int status, String path, Map<String, ?> body) {
-        return JSON.readTree(Answer.of(mvc, status, post("/api" + path).with(as.person(person)), JSON.writeValueAsString(body)));
+        return JSON.readTree(
+                Answer.of(mvc, status, post("/api" + path).with(as.person(person)), JSON.writeValueAsString(body)));
     }
 
     String read(UUID person, String path) {

@@ -28,7 +28,10 @@ final class Rewiring {
 
     Rewiring(ChangedProcess base) {
         files = new TreeMap<>(base.files());
-        file = files.keySet().stream().filter(it -> it.endsWith(".bpmn")).findFirst().orElseThrow();
+        file = files.keySet().stream()
+                .filter(it -> it.endsWith(".bpmn"))
+                .findFirst()
+                .orElseThrow();
         String xml = files.get(file).replaceAll("(?s)<(bpmndi:BPMNDiagram|bpmn:laneSet).*</\\1>", "");
         model = Bpmn.readModelFromStream(new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8)));
         process = model.getModelElementsByType(Process.class).iterator().next();

@@ -11,11 +11,9 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
 import org.hito.council.body.Bodies;
 import org.hito.creation.phase.CreationScene;
-import org.hito.platform.Actor;
 import org.hito.testing.Answer;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.region.ModelFault;
@@ -64,7 +62,8 @@ class ModelReleasesIT extends ReleaseTestBase {
         assertThat(tasks(creation.registered())).contains("Formular la hipótesis");
 
         activateWithoutVote("ON");
-        assertThat(call(200, post(path(draft) + "/activate")).path("status").asString()).isEqualTo("ACTIVE");
+        assertThat(call(200, post(path(draft) + "/activate")).path("status").asString())
+                .isEqualTo("ACTIVE");
         CreationScene.Stage onUpload = creation.registered();
         activateWithoutVote("OFF");
         call(200, post("/api" + standard.path() + "/activate"));
@@ -74,7 +73,8 @@ class ModelReleasesIT extends ReleaseTestBase {
         JsonNode listed = call(200, get(API).param("limit", "1")).path("items").path(0);
         assertThat(listed.path("status").asString()).isEqualTo("SUPERSEDED");
         assertThat(listed.path("initiatives").asInt()).isOne();
-        assertThat(page("/model-releases/" + draft.path("id").asString())).contains(creation.initiative(onUpload).name(), "Volver a esta versión");
+        assertThat(page("/model-releases/" + draft.path("id").asString()))
+                .contains(creation.initiative(onUpload).name(), "Volver a esta versión");
         assertThat(page(standard.path())).contains(draft.path("id").asString() + "/migration");
         assertThat(page("/model-releases")).contains(standard.path(), MODEL);
         assertThat(records.compare()).noneMatch(it -> it.kind().startsWith("model"));
@@ -89,10 +89,14 @@ class ModelReleasesIT extends ReleaseTestBase {
         activateWithoutVote("ON");
         ModelRelease active = activate(Map.of(MODEL, renamed("Apostar")));
 
-        assertThat(jdbc.sql("SELECT event || args FROM inbox_notice WHERE key = ?").param("member@" + council).query(String.class).list())
+        assertThat(jdbc.sql("SELECT event || args FROM inbox_notice WHERE key = ?")
+                        .param("member@" + council)
+                        .query(String.class)
+                        .list())
                 .contains("model-release.vote-waived{}")
                 .anyMatch(it -> it.contains(active.path() + "/changes"));
-        assertThat(Answer.of(mvc, 200, get(active.path() + "/changes").with(as.visitor(member)))).contains("Apostar");
+        assertThat(Answer.of(mvc, 200, get(active.path() + "/changes").with(as.visitor(member))))
+                .contains("Apostar");
     }
 
     @Test
@@ -105,10 +109,18 @@ class ModelReleasesIT extends ReleaseTestBase {
         assertThat(problem.path("element").asString()).isEqualTo("UserTask_FormulateHypothesis");
         assertThat(problem.path("message").asString()).contains("missing");
         String page = "/model-releases/" + draft.path("id").asString();
-        assertThat(page(page)).contains("data-note=\"UserTask_FormulateHypothesis\"").doesNotContain("/activate");
+        assertThat(page(page))
+                .contains("data-note=\"UserTask_FormulateHypothesis\"")
+                .doesNotContain("/activate");
         call(409, post(path(draft) + "/activate"));
 
-        Answer.of(mvc, 302, post(page + "/remove-file").param("name", MODEL).param("revision", "1").with(as.visitor("admin")));
+        Answer.of(
+                mvc,
+                302,
+                post(page + "/remove-file")
+                        .param("name", MODEL)
+                        .param("revision", "1")
+                        .with(as.visitor("admin")));
         assertThat(page(page)).contains("/activate");
     }
 
@@ -126,7 +138,8 @@ class ModelReleasesIT extends ReleaseTestBase {
     void aDownloadUploadsToTheSameHash(boolean own) {
         ModelRelease draft = draft(Map.of(MODEL, renamed("Apostar")));
 
-        JsonNode copy = upload(Answer.bytes(mvc, 200, get(draft.path() + "/files.zip?own=" + own).with(as.visitor("auditor"))));
+        JsonNode copy = upload(Answer.bytes(
+                mvc, 200, get(draft.path() + "/files.zip?own=" + own).with(as.visitor("auditor"))));
 
         assertThat(copy.path("hash").asString()).isEqualTo(draft.hash());
         assertThat(copy.path("files")).extracting(JsonNode::asString).containsExactly(MODEL);
@@ -136,7 +149,8 @@ class ModelReleasesIT extends ReleaseTestBase {
     void aSingleFileChangesTheActiveReleaseAndAnArchiveReplacesIt() {
         activate(Map.of(FORM, shipped(FORM) + "\n"));
 
-        assertThat(call(201, multipart(API).file(modelFile("Apostar"))).path("files")).hasSize(2);
+        assertThat(call(201, multipart(API).file(modelFile("Apostar"))).path("files"))
+                .hasSize(2);
         assertThat(upload(zip(MODEL, renamed("Apostar"))).path("files")).hasSize(1);
     }
 
@@ -150,14 +164,17 @@ class ModelReleasesIT extends ReleaseTestBase {
         call(409, multipart(draft + "/files?revision=2").file(modelFile("Tercero")));
         call(409, post(draft + "/activate"));
 
-        assertThat(Answer.of(mvc, 200, get(draft + "/file").param("name", MODEL).with(as.person("admin")))).contains("Primero");
+        assertThat(Answer.of(mvc, 200, get(draft + "/file").param("name", MODEL).with(as.person("admin"))))
+                .contains("Primero");
     }
 
     @Test
     void anOlderDraftCannotUndoALaterReleaseButCanBeCombinedWithIt() {
         String strategy = "bpmn/creation/phase-strategy.bpmn";
         activateWithoutVote("ON");
-        String older = "/api" + draft(Map.of(strategy, shipped(strategy) + "\n", ENGLISH, "phase-strategy=Two")).path();
+        String older = "/api"
+                + draft(Map.of(strategy, shipped(strategy) + "\n", ENGLISH, "phase-strategy=Two"))
+                        .path();
         ModelRelease conflicting = draft(Map.of(MODEL, renamed("Proponer")));
         activate(Map.of(MODEL, renamed("Apostar"), ENGLISH, "phase-mobilisation=One"));
 
@@ -188,9 +205,11 @@ class ModelReleasesIT extends ReleaseTestBase {
 
     @Test
     void anUnknownGroupIsAWarningThatBlocksNothing() {
-        ModelRelease active = activate(Map.of(MODEL, shipped(MODEL).replaceFirst("candidateGroups=\"[^\"]+\"", "candidateGroups=\"surveyors\"")));
+        ModelRelease active = activate(Map.of(
+                MODEL, shipped(MODEL).replaceFirst("candidateGroups=\"[^\"]+\"", "candidateGroups=\"surveyors\"")));
 
-        assertThat(call(200, get("/api" + active.path())).path("warnings").toString()).contains("surveyors");
+        assertThat(call(200, get("/api" + active.path())).path("warnings").toString())
+                .contains("surveyors");
         assertThat(page("/setup-warnings")).contains("surveyors");
     }
 
@@ -199,7 +218,9 @@ class ModelReleasesIT extends ReleaseTestBase {
         call(400, multipart(API));
         call(400, multipart(API).file("file", new byte[0]));
         call(400, multipart(API).file("file", new byte[10]));
-        assertThat(call(413, multipart(API).file("file", new byte[ReleaseUploads.MAX_UPLOAD_BYTES + 1])).toString()).contains("5 MB");
+        assertThat(call(413, multipart(API).file("file", new byte[ReleaseUploads.MAX_UPLOAD_BYTES + 1]))
+                        .toString())
+                .contains("5 MB");
     }
 
     @Test
@@ -209,7 +230,9 @@ class ModelReleasesIT extends ReleaseTestBase {
 
         transaction.executeWithoutResult(status -> {
             status.setRollbackOnly();
-            jdbc.sql("DELETE FROM modelling_file WHERE release = ?").param(draft.id()).update();
+            jdbc.sql("DELETE FROM modelling_file WHERE release = ?")
+                    .param(draft.id())
+                    .update();
             assertThatThrownBy(() -> activation.execute(draft)).hasMessage("problem.model-release-altered");
         });
     }
@@ -226,7 +249,9 @@ class ModelReleasesIT extends ReleaseTestBase {
             transaction.executeWithoutResult(status -> {
                 status.setRollbackOnly();
                 jdbc.sql(change).param(active.id()).update();
-                assertThat(records.differences(it -> it.name().equals("model-release"))).as(change).isNotEmpty();
+                assertThat(records.differences(it -> it.name().equals("model-release")))
+                        .as(change)
+                        .isNotEmpty();
             });
         }
         assertThat(records.on(active.path())).isEmpty();
@@ -237,7 +262,8 @@ class ModelReleasesIT extends ReleaseTestBase {
     }
 
     private static MockMultipartFile modelFile(String stepName) {
-        return new MockMultipartFile("file", "diagram_1.bpmn", null, renamed(stepName).getBytes(UTF_8));
+        return new MockMultipartFile(
+                "file", "diagram_1.bpmn", null, renamed(stepName).getBytes(UTF_8));
     }
 
     private static byte[] zip(String name, String content) {
@@ -261,10 +287,15 @@ class ModelReleasesIT extends ReleaseTestBase {
     }
 
     private String tasks(CreationScene.Stage stage) {
-        return Answer.of(mvc, 200, get("/api/tasks").header("Accept-Language", "es").with(as.person(stage.director())));
+        return Answer.of(
+                mvc, 200, get("/api/tasks").header("Accept-Language", "es").with(as.person(stage.director())));
     }
 
     private void activateWithoutVote(String value) {
-        Answer.of(mvc, 200, put("/api/community/ACTIVATE_WITHOUT_VOTE").with(as.person("admin")), "{\"value\":\"" + value + "\"}");
+        Answer.of(
+                mvc,
+                200,
+                put("/api/community/ACTIVATE_WITHOUT_VOTE").with(as.person("admin")),
+                "{\"value\":\"" + value + "\"}");
     }
 }

@@ -29,9 +29,19 @@ class UploadedFilesTest {
     private final UploadedFiles upload = new UploadedFiles(Set.of(MODEL), "project");
 
     @ParameterizedTest
-    @ValueSource(strings = {MODEL, "./" + MODEL, "Mis modelos/v2/" + MODEL, "bpmn/" + MODEL, "bpmn\\creation\\phase-strategy.bpmn", "BPMN/Creation/Phase-Strategy.BPMN"})
+    @ValueSource(
+            strings = {
+                MODEL,
+                "./" + MODEL,
+                "Mis modelos/v2/" + MODEL,
+                "bpmn/" + MODEL,
+                "bpmn\\creation\\phase-strategy.bpmn",
+                "BPMN/Creation/Phase-Strategy.BPMN"
+            })
     void findsAModelHoweverTheFolderWasZipped(String path) {
-        upload.add("models.zip", zip(path, "bpmn/", "__MACOSX/bpmn/._a.bpmn", "forms/.DS_Store", "Thumbs.db", "README.MD"));
+        upload.add(
+                "models.zip",
+                zip(path, "bpmn/", "__MACOSX/bpmn/._a.bpmn", "forms/.DS_Store", "Thumbs.db", "README.MD"));
 
         assertThat(upload.files()).containsOnlyKeys(MODEL).containsEntry(MODEL, CONTENT);
     }
@@ -55,11 +65,23 @@ class UploadedFilesTest {
         upload.add("broken.form", CONTENT);
         upload.add("Forms_en.properties", CONTENT);
 
-        assertThat(upload.files()).containsOnlyKeys(MODEL, "forms/project/Form_0legal.form", "forms/project/broken.form", "i18n/forms_en.properties");
+        assertThat(upload.files())
+                .containsOnlyKeys(
+                        MODEL,
+                        "forms/project/Form_0legal.form",
+                        "forms/project/broken.form",
+                        "i18n/forms_en.properties");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"../" + MODEL, "bpmn/creation/run.sh", "i18n/other.properties", "forms/creation/a b.form", "inner.zip"})
+    @ValueSource(
+            strings = {
+                "../" + MODEL,
+                "bpmn/creation/run.sh",
+                "i18n/other.properties",
+                "forms/creation/a b.form",
+                "inner.zip"
+            })
     void rejectsAFileThatHitoWouldNotRead(String path) {
         assertRejected(zip(path), "file-name");
     }
@@ -77,7 +99,8 @@ class UploadedFilesTest {
     @ParameterizedTest
     @CsvSource({"501, 1, too-many", "1, 1048577, file-too-large", "11, 1048576, too-large"})
     void enforcesTheLimits(int count, int size, String problem) {
-        Map<String, byte[]> files = IntStream.range(0, count).boxed()
+        Map<String, byte[]> files = IntStream.range(0, count)
+                .boxed()
                 .collect(Collectors.toMap(it -> "forms/creation/f" + it + ".form", it -> new byte[size]));
 
         assertRejected(ReleaseArchive.write(files), problem);

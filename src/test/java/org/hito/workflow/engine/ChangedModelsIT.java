@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.RepositoryService;
@@ -19,17 +18,12 @@ import org.camunda.bpm.engine.runtime.Job;
 import org.camunda.bpm.engine.task.Task;
 import org.hito.admin.ExecutorTurn;
 import org.hito.creation.phase.CreationScene;
-import org.hito.platform.MovableClock;
 import org.hito.platform.startup.StartupRefused;
 import org.hito.testing.Answer;
-import org.hito.testing.As;
 import org.hito.testing.ReleaseTestBase;
-import org.hito.workflow.region.RegionModels;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.test.web.servlet.MockMvc;
 
 /** What happens to running work and to a start when a region's models change. */
 class ChangedModelsIT extends ReleaseTestBase {
@@ -52,8 +46,6 @@ class ChangedModelsIT extends ReleaseTestBase {
     @Autowired
     ExecutorTurn executor;
 
-    
-
     @Test
     void running_work_shows_the_diagram_steps_and_texts_of_its_own_version() {
         deploy(
@@ -70,7 +62,9 @@ class ChangedModelsIT extends ReleaseTestBase {
                 + repository.getProcessDefinition(task.getProcessDefinitionId()).getVersion();
         String diagram = "/initiatives/" + stage.initiative() + "/diagram/" + task.getProcessInstanceId();
 
-        deploy(shipped(MODEL).replace(STEP, "UserTask_Replacement").replace("Valorar el entorno", "Paso nuevo"), Map.of());
+        deploy(
+                shipped(MODEL).replace(STEP, "UserTask_Replacement").replace("Valorar el entorno", "Paso nuevo"),
+                Map.of());
 
         assertThat(page(stage, diagram, "es"))
                 .contains("Plantear la apuesta", xml)
@@ -95,7 +89,8 @@ class ChangedModelsIT extends ReleaseTestBase {
     @Test
     void an_error_in_deployed_models_is_shown_and_only_a_new_one_stops_the_start(@TempDir Path folder)
             throws IOException {
-        String faulty = shipped(MODEL).replace("id=\"" + STEP + "\"", "id=\"" + STEP + "\" camunda:candidateUsers=\"ana\"");
+        String faulty =
+                shipped(MODEL).replace("id=\"" + STEP + "\"", "id=\"" + STEP + "\" camunda:candidateUsers=\"ana\"");
         deploy(faulty, Map.of());
 
         deployment.start();
@@ -127,7 +122,11 @@ class ChangedModelsIT extends ReleaseTestBase {
                 """;
         deploy(shipped(MODEL).replace("</bpmn:process>", timer + "</bpmn:process>"), Map.of());
         CreationScene.Stage stage = creation.registered();
-        Job job = management.createJobQuery().processInstanceId(task(stage).getProcessInstanceId()).activityId("Timeout").singleResult();
+        Job job = management
+                .createJobQuery()
+                .processInstanceId(task(stage).getProcessInstanceId())
+                .activityId("Timeout")
+                .singleResult();
 
         clock.advance(Duration.ofDays(1));
         assertThat(executor.run(job.getId())).isFalse();
@@ -136,8 +135,6 @@ class ChangedModelsIT extends ReleaseTestBase {
 
         assertThat(task(stage).getTaskDefinitionKey()).isEqualTo("UserTask_AssessEnvironment");
     }
-
-    
 
     private void deploy(String model, Map<String, String> translations) {
         Map<String, String> files = new TreeMap<>(translations);

@@ -11,10 +11,15 @@ import java.util.Optional;
 import org.w3c.dom.Element;
 
 /** Where a model draws its pool and lanes, nodes, flows and labels. */
-record Diagram(Map<String, Rectangle2D> swimlanes, Map<String, Rectangle2D> shapes, Map<String, List<Point2D>> edges, Map<String, Rectangle2D> labels) {
+record Diagram(
+        Map<String, Rectangle2D> swimlanes,
+        Map<String, Rectangle2D> shapes,
+        Map<String, List<Point2D>> edges,
+        Map<String, Rectangle2D> labels) {
 
     static Diagram of(ModelFile model) {
-        Diagram diagram = new Diagram(new LinkedHashMap<>(), new LinkedHashMap<>(), new LinkedHashMap<>(), new LinkedHashMap<>());
+        Diagram diagram =
+                new Diagram(new LinkedHashMap<>(), new LinkedHashMap<>(), new LinkedHashMap<>(), new LinkedHashMap<>());
         for (Element shape : model.elements("BPMNShape")) {
             Map<String, Rectangle2D> kind = shape.hasAttribute("isHorizontal") ? diagram.swimlanes : diagram.shapes;
             kind.put(

@@ -41,7 +41,12 @@ class ModelContractTest {
 
     /** What else may stand in a process; a script, a class or a listener is none of it. */
     private static final Set<String> OTHER_ELEMENTS = Set.of(
-            "collaboration", "participant", "laneSet", "lane", "flowNodeRef", "process",
+            "collaboration",
+            "participant",
+            "laneSet",
+            "lane",
+            "flowNodeRef",
+            "process",
             "documentation",
             "extensionElements",
             "sequenceFlow",
@@ -227,7 +232,11 @@ class ModelContractTest {
                 assertThat(flow.getAttribute("name")).isNotBlank();
                 boolean isDefault = flow.getAttribute("id").equals(gateway.getAttribute("default"));
                 assertThat(text(flow, "conditionExpression"))
-                        .matches(isDefault ? "" : Pattern.quote(APPROVED) + "|\\$\\{!?(" + FACTS + ")( (==|>) ('[A-Z_]+'|\\d+))?}");
+                        .matches(
+                                isDefault
+                                        ? ""
+                                        : Pattern.quote(APPROVED) + "|\\$\\{!?(" + FACTS
+                                                + ")( (==|>) ('[A-Z_]+'|\\d+))?}");
             });
         });
     }

@@ -9,6 +9,7 @@ import static org.springframework.security.test.web.servlet.request.SecurityMock
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -47,19 +48,29 @@ class ModelIncidentsIT extends ReleaseTestBase {
     @Test
     void a_failed_task_keeps_its_input_and_is_one_incident_until_it_is_migrated() {
         // The application has a bean of this name, which a model must not reach.
-        activateUnchecked(asking(NOTES).branch("exclusiveGateway", "dataSource != null").files());
+        activateUnchecked(
+                asking(NOTES).branch("exclusiveGateway", "dataSource != null").files());
         Stage stage = creation.registered();
         creation.work(stage);
         String task = "/tasks/" + creation.open(stage).get(0).id();
         String migration = "/initiatives/" + stage.initiative() + "/migration";
 
-        assertThat(Answer.of(mvc, 409, multipart(task).param("notes", "Junto al río").with(csrf()).with(as.visitor(stage.director()))))
+        assertThat(Answer.of(
+                        mvc,
+                        409,
+                        multipart(task)
+                                .param("notes", "Junto al río")
+                                .with(csrf())
+                                .with(as.visitor(stage.director()))))
                 .contains(EXPLANATION, "Junto al río");
-        assertThat(Answer.of(mvc, 409, post("/api" + task + "/complete").with(as.person(stage.director())), "{\"data\":{}}"))
+        assertThat(Answer.of(
+                        mvc, 409, post("/api" + task + "/complete").with(as.person(stage.director())), "{\"data\":{}}"))
                 .contains("urn:hito:problem:model-failed");
 
         assertThat(open(stage)).extracting(ModelIncident::cause).containsExactly(Cause.UNKNOWN_VARIABLE);
-        assertThat(page("admin")).contains("Paso Ask", "«dataSource»", migration).doesNotContain("Junto al río");
+        assertThat(page("admin"))
+                .contains("Paso Ask", "«dataSource»", migration)
+                .doesNotContain("Junto al río");
         assertThat(page("auditor")).contains("Paso Ask").doesNotContain(migration);
 
         var fixed = activate(asking(NOTES).files());
@@ -68,10 +79,12 @@ class ModelIncidentsIT extends ReleaseTestBase {
                 mvc,
                 200,
                 post("/api" + migration).with(as.person(stage.director())),
-                "{\"release\":\"%s\",\"grounds\":\"Se corrigió el modelo\",\"skipped\":\"WAIVE\"}".formatted(fixed.id()));
+                "{\"release\":\"%s\",\"grounds\":\"Se corrigió el modelo\",\"skipped\":\"WAIVE\"}"
+                        .formatted(fixed.id()));
 
         assertThat(open(stage)).isEmpty();
-        assertThat(Answer.of(mvc, 200, get(task).with(as.visitor(stage.director())))).contains("Junto al río");
+        assertThat(Answer.of(mvc, 200, get(task).with(as.visitor(stage.director()))))
+                .contains("Junto al río");
         assertThat(creation.work(stage)).isEqualTo("ask");
     }
 
@@ -80,11 +93,15 @@ class ModelIncidentsIT extends ReleaseTestBase {
         activateUnchecked(failingAtStart("phase-strategy"));
         Stage stage = creation.registered();
         creation.workUntilNothingWaits(stage);
-        List<UUID> members = bodies.seats(creation.initiative(stage).body()).stream().map(Seat::holder).toList();
+        List<UUID> members = bodies.seats(creation.initiative(stage).body()).stream()
+                .map(Seat::holder)
+                .toList();
         vote(stage, members.get(0), 302);
 
         assertThat(vote(stage, members.get(1), 409)).contains(EXPLANATION, "Buen expediente");
-        assertThat(open(stage)).extracting(ModelIncident::cause, ModelIncident::detail).containsExactly(tuple(Cause.NO_FLOW, "Split"));
+        assertThat(open(stage))
+                .extracting(ModelIncident::cause, ModelIncident::detail)
+                .containsExactly(tuple(Cause.NO_FLOW, "Split"));
 
         activate(Map.of());
         vote(stage, members.get(1), 302);
@@ -129,27 +146,35 @@ class ModelIncidentsIT extends ReleaseTestBase {
     @Test
     void a_concurrent_change_or_a_lost_connection_is_no_model_error() {
         assertThat(ModelFailure.of(new OptimisticLockingException("changed"))).isEmpty();
-        assertThat(ModelFailure.of(new IllegalStateException(new SQLException("lost", "08006")))).isEmpty();
+        assertThat(ModelFailure.of(new IllegalStateException(new SQLException("lost", "08006"))))
+                .isEmpty();
     }
 
     private static Map<String, String> failingAtStart(String phase) {
         return new ChangedPhase(phase, "ServiceTask_EnterPhase")
                 .branch("exclusiveGateway", "round == 8", "round == 9")
                 .replace("default='Split_Join'", "")
-                .replace("<bpmn:sequenceFlow id='Split_Join' sourceRef='Split' targetRef='Join'></bpmn:sequenceFlow>", "")
+                .replace(
+                        "<bpmn:sequenceFlow id='Split_Join' sourceRef='Split' targetRef='Join'></bpmn:sequenceFlow>",
+                        "")
                 .files();
     }
 
     private String vote(Stage stage, UUID member, int status) {
-        return Answer.of(mvc, status, post("/rounds/" + creation.openRound(stage).id() + "/ballot")
-                .param("vote", "APPROVE")
-                .param("grounds", "Buen expediente")
-                .with(csrf())
-                .with(as.visitor(member)));
+        return Answer.of(
+                mvc,
+                status,
+                post("/rounds/" + creation.openRound(stage).id() + "/ballot")
+                        .param("vote", "APPROVE")
+                        .param("grounds", "Buen expediente")
+                        .with(csrf())
+                        .with(as.visitor(member)));
     }
 
     private List<ModelIncident> open(Stage stage) {
-        return incidents.open().stream().filter(it -> stage.initiative().equals(it.initiative())).toList();
+        return incidents.open().stream()
+                .filter(it -> stage.initiative().equals(it.initiative()))
+                .toList();
     }
 
     private String page(String user) {

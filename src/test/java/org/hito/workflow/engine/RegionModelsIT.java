@@ -126,8 +126,7 @@ class RegionModelsIT extends ReleaseTestBase {
                 .anySatisfy(it -> assertThat(it).startsWith(name).contains(told));
         Files.createDirectories(folder.resolve(name).getParent());
         Files.write(folder.resolve(name), region.get(name));
-        assertThatThrownBy(() -> deployment.start(folder.toString(), standard))
-                .isInstanceOf(StartupRefused.class);
+        assertThatThrownBy(() -> deployment.start(folder.toString(), standard)).isInstanceOf(StartupRefused.class);
     }
 
     @Test

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.hito.workflow.assignment.Assignees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ReleaseStatus;
 import org.hito.platform.web.AllTexts;
 import org.hito.testing.ReleaseTestBase;
+import org.hito.workflow.assignment.Assignees;
 import org.hito.workflow.region.RegionModels;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,7 +44,8 @@ class ReleaseAtStartIT extends ReleaseTestBase {
         clock.moveTo(deployments.latest().orElseThrow().at().minusMillis(1));
         ModelRelease fromBrowser = activate(Map.of(MODEL, renamed("En el navegador")));
         deployment.start(folder.toString(), ShippedModels.files());
-        assertThat(releases.ofDeployment(deployments.latest().orElseThrow().id())).contains(fromBrowser);
+        assertThat(releases.ofDeployment(deployments.latest().orElseThrow().id()))
+                .contains(fromBrowser);
 
         Files.writeString(folder.resolve(MODEL), renamed("Otra vez en la carpeta"));
         deployment.start(folder.toString(), ShippedModels.files());
@@ -90,15 +91,19 @@ class ReleaseAtStartIT extends ReleaseTestBase {
     }
 
     @Test
-    void anotherInstancePicksUpTextsAndProblems(@Autowired RepositoryService repository, @Autowired Assignees assignees) {
+    void anotherInstancePicksUpTextsAndProblems(
+            @Autowired RepositoryService repository, @Autowired Assignees assignees) {
         AllTexts texts = new AllTexts();
-        ActiveRegion other = new ActiveRegion(deployments, new DeployedTexts(repository, texts), texts, new ModelChecks(), assignees);
+        ActiveRegion other = new ActiveRegion(
+                deployments, new DeployedTexts(repository, texts), texts, new ModelChecks(), assignees);
         other.poll();
         assertThat(other.problems()).isEmpty();
 
         activateUnchecked(Map.of(
-                MODEL, shipped(MODEL).replace("\"formulate-hypothesis\"", "\"missing\""),
-                "i18n/models_en.properties", "phase-mobilisation=Getting started"));
+                MODEL,
+                shipped(MODEL).replace("\"formulate-hypothesis\"", "\"missing\""),
+                "i18n/models_en.properties",
+                "phase-mobilisation=Getting started"));
         other.poll();
 
         assertThat(texts.getMessage("phase-mobilisation", null, Locale.ENGLISH)).isEqualTo("Getting started");
@@ -109,13 +114,16 @@ class ReleaseAtStartIT extends ReleaseTestBase {
     void aReleaseThatTheEngineRejectsChangesNothing() {
         ModelRelease before = releases.active();
 
-        assertThatThrownBy(() -> activateUnchecked(Map.of(MODEL, "<broken"))).hasMessage("problem.model-release-engine");
+        assertThatThrownBy(() -> activateUnchecked(Map.of(MODEL, "<broken")))
+                .hasMessage("problem.model-release-engine");
 
-        assertThat(releases.ofDeployment(deployments.latest().orElseThrow().id())).contains(before);
+        assertThat(releases.ofDeployment(deployments.latest().orElseThrow().id()))
+                .contains(before);
     }
 
     private String deployWithoutRelease(String stepName) {
-        SortedMap<String, byte[]> own = new TreeMap<>(Map.of(MODEL, renamed(stepName).getBytes(UTF_8)));
+        SortedMap<String, byte[]> own =
+                new TreeMap<>(Map.of(MODEL, renamed(stepName).getBytes(UTF_8)));
         deployment.deploy(new RegionModels(ShippedModels.files(), own).together());
         return deployments.latest().orElseThrow().id();
     }

@@ -2,6 +2,7 @@ package org.hito.workflow.logic;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.ByteArrayInputStream;
 import java.util.Locale;
 import java.util.Map;
@@ -23,8 +24,9 @@ public final class ChangedPhase {
     private static final String PLATFORM = "'executionPlatform':'Camunda Platform','executionPlatformVersion':'7.24.0'";
 
     /** The model API writes these defaults of the schema; Camunda Modeler does not. */
-    private static final String DEFAULTS = " (\\w+Language|\\w+Quantity|isClosed|processType|parallelMultiple|implementation"
-            + "|isForCompensation|gatewayDirection|textFormat|behavior)=\"[^\"]*\"";
+    private static final String DEFAULTS =
+            " (\\w+Language|\\w+Quantity|isClosed|processType|parallelMultiple|implementation"
+                    + "|isForCompensation|gatewayDirection|textFormat|behavior)=\"[^\"]*\"";
 
     private final String file;
     private final Map<String, String> files = new TreeMap<>();
@@ -33,7 +35,8 @@ public final class ChangedPhase {
 
     public ChangedPhase(String process, String after) {
         this.file = "bpmn/creation/" + process + ".bpmn";
-        this.xml = new String(ShippedModels.files().get(file), UTF_8).replaceAll("<bpmn:(incoming|outgoing)>[^>]*>", "");
+        this.xml =
+                new String(ShippedModels.files().get(file), UTF_8).replaceAll("<bpmn:(incoming|outgoing)>[^>]*>", "");
         this.last = after;
     }
 
@@ -55,7 +58,8 @@ public final class ChangedPhase {
     /** A gateway of the given type, with the tasks {@code extra0}, {@code extra1}... behind its conditions, and a default flow past them. */
     public ChangedPhase branch(String gateway, String... conditions) {
         StringBuilder added = new StringBuilder(
-                "<bpmn:%1$s id='Split' name='¿Cuál?' default='Split_Join'/><bpmn:%1$s id='Join'/>".formatted(gateway) + flow("Split", "Join", ""));
+                "<bpmn:%1$s id='Split' name='¿Cuál?' default='Split_Join'/><bpmn:%1$s id='Join'/>".formatted(gateway)
+                        + flow("Split", "Join", ""));
         for (int i = 0; i < conditions.length; i++) {
             added.append(task("Extra" + i, NOTES))
                     .append(flow("Split", "UserTask_Extra" + i, conditions[i]))
@@ -74,7 +78,9 @@ public final class ChangedPhase {
     }
 
     public ChangedPhase external() {
-        return then("Erp", "<bpmn:serviceTask id='Erp' name='Crear centro de costo' camunda:type='external' camunda:topic='erp-centre'/>");
+        return then(
+                "Erp",
+                "<bpmn:serviceTask id='Erp' name='Crear centro de costo' camunda:type='external' camunda:topic='erp-centre'/>");
     }
 
     public ChangedPhase replace(String text, String replacement) {
@@ -105,9 +111,12 @@ public final class ChangedPhase {
                   </decisionTable></decision>
                 </definitions>
                 """
-                .formatted(type, input, IntStream.range(0, cells.length)
-                        .mapToObj(it -> rule.formatted(it, cells[it].replace("<", "&lt;")))
-                        .collect(Collectors.joining()));
+                .formatted(
+                        type,
+                        input,
+                        IntStream.range(0, cells.length)
+                                .mapToObj(it -> rule.formatted(it, cells[it].replace("<", "&lt;")))
+                                .collect(Collectors.joining()));
     }
 
     public Map<String, String> files() {
@@ -138,7 +147,8 @@ public final class ChangedPhase {
     }
 
     private static String flow(String from, String to, String condition) {
-        String expression = "<bpmn:conditionExpression xsi:type='bpmn:tFormalExpression'><![CDATA[${%s}]]></bpmn:conditionExpression>";
+        String expression =
+                "<bpmn:conditionExpression xsi:type='bpmn:tFormalExpression'><![CDATA[${%s}]]></bpmn:conditionExpression>";
         return "<bpmn:sequenceFlow id='%1$s_%2$s' sourceRef='%1$s' targetRef='%2$s'>%3$s</bpmn:sequenceFlow>"
                 .formatted(from, to, condition.isEmpty() ? "" : expression.formatted(condition));
     }

@@ -8,6 +8,7 @@ import static org.hito.workflow.logic.ChangedPhase.NOTES;
 import static org.hito.workflow.logic.ChangedPhase.asking;
 import static org.hito.workflow.logic.ChangedPhase.table;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
 import java.util.function.Consumer;
 import org.camunda.bpm.engine.RuntimeService;
 import org.hito.audit.AuditStream;
@@ -46,29 +47,41 @@ class OwnLogicIT extends ReleaseTestBase {
     @Test
     void an_inclusive_gateway_follows_each_kind_of_answer_and_the_engine_stores_none() {
         activate(asking(CHECKBOX, AMOUNT, DATE, ZONE)
-                .branch("inclusiveGateway", "needsPermit", "amount == 5000000000", "start < '2020-06-01'", "zone == 'LAND'")
+                .branch(
+                        "inclusiveGateway",
+                        "needsPermit",
+                        "amount == 5000000000",
+                        "start < '2020-06-01'",
+                        "zone == 'LAND'")
                 .files());
 
         assertThat(creation.waiting(answered(it -> {}))).containsExactly(NEXT);
         assertThat(creation.waiting(answered(it -> it.put("start", "2020-05-31").put("zone", "LAND"))))
                 .containsExactlyInAnyOrder("extra2", "extra3");
-        Stage stage = answered(it -> it.put("needsPermit", true).put("amount", 5_000_000_000L).put("start", "2020-06-01"));
+        Stage stage = answered(
+                it -> it.put("needsPermit", true).put("amount", 5_000_000_000L).put("start", "2020-06-01"));
         creation.workOn(stage, "extra0");
         assertThat(creation.waiting(stage)).containsExactly("extra1");
         creation.work(stage);
         assertThat(creation.waiting(stage)).containsExactly(NEXT);
-        assertThat(runtime.createVariableInstanceQuery().variableNameIn("needsPermit", "amount", "start", "zone").count()).isZero();
+        assertThat(runtime.createVariableInstanceQuery()
+                        .variableNameIn("needsPermit", "amount", "start", "zone")
+                        .count())
+                .isZero();
     }
 
     @Test
     void a_flow_that_leaves_a_task_follows_its_condition() {
         activate(asking(CHECKBOX)
                 .branch("exclusiveGateway", "needsPermit")
-                .replace("sourceRef='Split' targetRef='UserTask_Extra0'", "sourceRef='UserTask_Ask' targetRef='UserTask_Extra0'")
+                .replace(
+                        "sourceRef='Split' targetRef='UserTask_Extra0'",
+                        "sourceRef='UserTask_Ask' targetRef='UserTask_Extra0'")
                 .replace("id='UserTask_Ask'", "id='UserTask_Ask' default='UserTask_Ask_Split'")
                 .files());
 
-        assertThat(creation.waiting(answered(it -> it.put("needsPermit", true)))).containsExactly("extra0");
+        assertThat(creation.waiting(answered(it -> it.put("needsPermit", true))))
+                .containsExactly("extra0");
         assertThat(creation.waiting(answered(it -> {}))).containsExactly(NEXT);
     }
 
@@ -92,7 +105,10 @@ class OwnLogicIT extends ReleaseTestBase {
 
     @Test
     void a_table_of_the_instances_own_release_decides_and_is_logged() {
-        activate(asking(AMOUNT).decide(table("amount", "integer", "> 5", "<= 5")).branch("exclusiveGateway", "risk == 'R0'").files());
+        activate(asking(AMOUNT)
+                .decide(table("amount", "integer", "> 5", "<= 5"))
+                .branch("exclusiveGateway", "risk == 'R0'")
+                .files());
         assertThat(creation.waiting(answered(it -> {}))).as("no rule matches").containsExactly(NEXT);
         Stage stage = creation.registered();
         creation.work(stage);
@@ -104,27 +120,37 @@ class OwnLogicIT extends ReleaseTestBase {
         creation.work(stage, it -> it.put("amount", 5_000_000_000L));
 
         assertThat(creation.waiting(stage)).containsExactly("extra0");
-        HistoryEntry entry = history.find(AuditStream.initiative(stage.initiative()), "process.table-evaluated", "element", "Risk").orElseThrow();
+        HistoryEntry entry = history.find(
+                        AuditStream.initiative(stage.initiative()), "process.table-evaluated", "element", "Risk")
+                .orElseThrow();
         assertThat(entry.reference()).startsWith("risk-class:");
         assertThat(String.valueOf(entry.data())).contains("amount=5000000000", "rules=[Rule0]", "result=R0");
-        assertThat(page(stage, "/initiatives/" + stage.initiative() + "/history")).contains("del paso «Clasificar»");
-        assertThat(creation.waiting(answered(it -> it.put("start", "2020-06-01")))).containsExactly("extra0");
+        assertThat(page(stage, "/initiatives/" + stage.initiative() + "/history"))
+                .contains("del paso «Clasificar»");
+        assertThat(creation.waiting(answered(it -> it.put("start", "2020-06-01"))))
+                .containsExactly("extra0");
     }
 
     @Test
     void read_only_fields_show_corrected_answers_but_a_deciding_answer_cannot_be_corrected() {
         activate(asking(CHECKBOX, NOTES, ZONE)
                 .branch("exclusiveGateway", "needsPermit")
-                .form("extra0", NOTES.replace("}", ",'readonly':true}"), "{'type':'textfield','key':'zone','label':'Zona','readonly':true}", AMOUNT)
+                .form(
+                        "extra0",
+                        NOTES.replace("}", ",'readonly':true}"),
+                        "{'type':'textfield','key':'zone','label':'Zona','readonly':true}",
+                        AMOUNT)
                 .files());
-        Stage stage = answered(it -> it.put("needsPermit", true).put("notes", "Junto al río").put("zone", "LAND"));
+        Stage stage = answered(
+                it -> it.put("needsPermit", true).put("notes", "Junto al río").put("zone", "LAND"));
         String task = "/tasks/" + creation.open(stage).get(0).id();
         assertThat(page(stage, task)).contains("Junto al río", "Rural");
 
         correct(stage, it -> it.put("notes", "Junto al lago"));
 
         assertThat(page(stage, task)).contains("Junto al lago");
-        assertThatThrownBy(() -> correct(stage, it -> it.put("needsPermit", false))).hasMessage("problem.correction-decides-path");
+        assertThatThrownBy(() -> correct(stage, it -> it.put("needsPermit", false)))
+                .hasMessage("problem.correction-decides-path");
         assertThat(creation.work(stage)).isEqualTo("extra0");
     }
 
@@ -135,8 +161,10 @@ class OwnLogicIT extends ReleaseTestBase {
         Stage stage = answered(it -> {});
 
         assertThat(creation.waiting(stage)).isEmpty();
-        assertThat(page(stage, "/initiatives/" + stage.initiative())).contains("Crear centro de costo", "Sistema externo");
-        assertThat(Answer.of(mvc, 200, get("/incidents").with(as.visitor("admin")))).contains("Crear centro de costo", "erp-centre");
+        assertThat(page(stage, "/initiatives/" + stage.initiative()))
+                .contains("Crear centro de costo", "Sistema externo");
+        assertThat(Answer.of(mvc, 200, get("/incidents").with(as.visitor("admin"))))
+                .contains("Crear centro de costo", "erp-centre");
     }
 
     private Stage answered(Consumer<ObjectNode> answers) {
@@ -153,7 +181,8 @@ class OwnLogicIT extends ReleaseTestBase {
     }
 
     private void correct(Stage stage, Consumer<ObjectNode> change) {
-        FormEntry entry = entries.newestAbout(stage.initiative().toString(), "ask").orElseThrow();
+        FormEntry entry =
+                entries.newestAbout(stage.initiative().toString(), "ask").orElseThrow();
         ObjectNode data = entry.data().deepCopy().put("correctionGrounds", "Se anotó por error");
         change.accept(data);
         creation.as(stage.director(), () -> creation.inTransaction(() -> corrections.execute(entry, data)));

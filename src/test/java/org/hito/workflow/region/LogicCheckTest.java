@@ -6,6 +6,7 @@ import static org.hito.workflow.logic.ChangedPhase.AMOUNT;
 import static org.hito.workflow.logic.ChangedPhase.CHECKBOX;
 import static org.hito.workflow.logic.ChangedPhase.asking;
 import static org.hito.workflow.logic.ChangedPhase.table;
+
 import java.io.ByteArrayInputStream;
 import java.math.BigDecimal;
 import java.util.Arrays;
@@ -28,16 +29,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LogicCheckTest {
 
     private static final String READING = "bpmn/results/indicator-reading.dmn";
-    private static final DmnEngine ENGINE = DmnEngineConfiguration.createDefaultDmnEngineConfiguration().buildEngine();
+    private static final DmnEngine ENGINE =
+            DmnEngineConfiguration.createDefaultDmnEngineConfiguration().buildEngine();
 
     @Test
     void every_shipped_table_is_a_valid_replacement() {
-        List<String> tables = ShippedModels.files().keySet().stream().filter(it -> it.endsWith(".dmn")).toList();
-        assertThat(tables).isNotEmpty().allSatisfy(it -> assertThat(problems(Map.of(it, shipped(it)))).isEmpty());
+        List<String> tables = ShippedModels.files().keySet().stream()
+                .filter(it -> it.endsWith(".dmn"))
+                .toList();
+        assertThat(tables).isNotEmpty().allSatisfy(it -> assertThat(problems(Map.of(it, shipped(it))))
+                .isEmpty());
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             &lt;= 30                  | &lt;= 20                  | WARNING dmn-gap
             &lt;= 30                  | &lt;= abs(30)             | WARNING dmn-cell.NUMBER
             hitPolicy="FIRST"         | hitPolicy="COLLECT"       | WARNING dmn-hit-policy
@@ -47,11 +55,16 @@ class LogicCheckTest {
             expressionLanguage="feel" | expressionLanguage="juel" | ERROR dmn-language
             """)
     void a_replacement_changes_only_the_rules(String text, String replacement, String problem) {
-        assertThat(problems(Map.of(READING, shipped(READING).replace(text, replacement)))).contains(problem);
+        assertThat(problems(Map.of(READING, shipped(READING).replace(text, replacement))))
+                .contains(problem);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
             > 5          | >= 5                                 | ERROR dmn-overlap
             > 5          | > amount                             | ERROR dmn-cell.NUMBER
             > 5          | "5"                                  | ERROR dmn-cell.NUMBER
@@ -73,7 +86,11 @@ class LogicCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
             'risk'        | 'checksMet'                                    | rule-result
             'risk'        | 'plannedDate'                                  | rule-result
             'risk'        | 'amount'                                       | rule-result
@@ -85,12 +102,17 @@ class LogicCheckTest {
             'external'    | 'mail'                                         | external-task
             """)
     void automatic_tasks_are_checked(String text, String replacement, String problem) {
-        ChangedPhase phase = asking(AMOUNT).decide(table("amount", "double", "-")).external();
+        ChangedPhase phase =
+                asking(AMOUNT).decide(table("amount", "double", "-")).external();
         assertThat(problems(phase.replace(text, replacement).files())).contains("ERROR " + problem);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
             flagged     | 'checkbox'                                        | ERROR answer-reserved
             plannedDate | 'checkbox'                                        | ERROR answer-reserved
             round       | 'number'                                          | WARNING answer-reserved
@@ -99,7 +121,8 @@ class LogicCheckTest {
             """)
     void some_answers_cannot_be_read(String key, String type, String problem) {
         ChangedPhase phase = asking("{'key':'%s','label':'Dato','type':%s}".formatted(key, type));
-        assertThat(problems(phase.branch("exclusiveGateway", key + " != null").files())).contains(problem);
+        assertThat(problems(phase.branch("exclusiveGateway", key + " != null").files()))
+                .contains(problem);
     }
 
     @Test
@@ -110,14 +133,35 @@ class LogicCheckTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "-", "2", "-1, 2.5", "< 2", ">= 2", "[1..3]", "]1..3[", "(1..3]", "[1..3)", "not(2, 3)", "not(< 2)", "null", "not(null)", "< 1, null"})
+    @ValueSource(
+            strings = {
+                "",
+                "-",
+                "2",
+                "-1, 2.5",
+                "< 2",
+                ">= 2",
+                "[1..3]",
+                "]1..3[",
+                "(1..3]",
+                "[1..3)",
+                "not(2, 3)",
+                "not(< 2)",
+                "null",
+                "not(null)",
+                "< 1, null"
+            })
     void the_check_reads_a_cell_as_the_engine_does(String text) {
         FeelCell cell = FeelCell.parse(text, OwnVariables.Kind.NUMBER).orElseThrow();
-        DmnDecision decision = ENGINE.parseDecision("risk-class", new ByteArrayInputStream(table("amount", "double", text).getBytes(UTF_8)));
+        DmnDecision decision = ENGINE.parseDecision(
+                "risk-class",
+                new ByteArrayInputStream(table("amount", "double", text).getBytes(UTF_8)));
         for (Double amount : Arrays.asList(-1.0, 1.0, 2.0, 2.5, 3.0, null)) {
             assertThat(cell.matches(amount == null ? null : BigDecimal.valueOf(amount)))
                     .as("%s with %s", text, amount)
-                    .isEqualTo(!ENGINE.evaluateDecisionTable(decision, Collections.<String, Object>singletonMap("amount", amount)).isEmpty());
+                    .isEqualTo(!ENGINE.evaluateDecisionTable(
+                                    decision, Collections.<String, Object>singletonMap("amount", amount))
+                            .isEmpty());
         }
     }
 

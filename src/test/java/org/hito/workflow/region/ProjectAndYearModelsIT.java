@@ -41,7 +41,7 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
 
     private static final String RELEASED = "src/test/resources/released/18e81ffd/region";
     private static final String YEAR = "bpmn/operation/operating-year.bpmn";
-    
+
     @Autowired
     FormCommands commands;
 
@@ -69,10 +69,12 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
         UserTask review = model.step("pilot");
         review.setId("UserTask_ReviewPilot");
         ExclusiveGateway repeat = model.add(ExclusiveGateway.class);
-        SequenceFlow reviewed = model.insert(model.flow("Gateway_ScreeningOutcome", "CallActivity_Formulation"), review);
+        SequenceFlow reviewed =
+                model.insert(model.flow("Gateway_ScreeningOutcome", "CallActivity_Formulation"), review);
         model.otherwise(model.insert(reviewed, repeat));
         model.when(model.connect(repeat, model.node("CallActivity_Screening")), "pilotTicked");
-        model.redirect(model.flow("Gateway_FormulationOutcome", "CallActivity_Screening"), model.node("CallActivity_Idea"));
+        model.redirect(
+                model.flow("Gateway_FormulationOutcome", "CallActivity_Screening"), model.node("CallActivity_Idea"));
         Map<String, String> files = new HashMap<>();
         model.files().forEach((name, content) -> files.put(name, new String(content, UTF_8)));
         activate(files);
@@ -111,7 +113,12 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
 
     @Test
     void theLifecycleRunsWithReleasedPhasesAndVotes() throws IOException {
-        activate(released("creation/phase-mobilisation", "creation/phase-strategy", "creation/phase-structuring", "creation/phase-implementation", "council/council-approval"));
+        activate(released(
+                "creation/phase-mobilisation",
+                "creation/phase-strategy",
+                "creation/phase-structuring",
+                "creation/phase-implementation",
+                "council/council-approval"));
 
         assertThat(creation.waiting(operating())).contains("plan-year");
     }
@@ -121,7 +128,12 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
         Map<String, String> files = released("creation/initiative-lifecycle");
         files.put(YEAR, shipped(YEAR).replaceFirst("quartersLeft [^}]+", "quartersLeft > 2"));
         activate(files);
-        clock.moveTo(clock.instant().atZone(ZoneOffset.UTC).plusYears(1).withMonth(5).withDayOfMonth(10).toInstant());
+        clock.moveTo(clock.instant()
+                .atZone(ZoneOffset.UTC)
+                .plusYears(1)
+                .withMonth(5)
+                .withDayOfMonth(10)
+                .toInstant());
         Stage stage = operating();
         work(stage, "plan-year");
         creation.council(stage, Vote.APPROVE);
@@ -132,7 +144,8 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
         work(stage, "report-quarter");
 
         assertThat(creation.waiting(stage)).contains("review-factors").doesNotContain("report-quarter");
-        String page = "/initiatives/" + stage.initiative() + "/years/" + years.of(stage.initiative()).get(0).number();
+        String page = "/initiatives/" + stage.initiative() + "/years/"
+                + years.of(stage.initiative()).get(0).number();
         assertThat(Answer.of(mvc, 200, get(page).param("lang", "es").with(as.visitor(stage.director()))))
                 .contains("Primer semestre", "Segundo semestre");
         assertThat(creation.trail(stage)).containsOnlyOnce("operation.year-periods-changed");
@@ -140,7 +153,9 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
     }
 
     private Month dueMonth(Stage stage) {
-        return days.due(years.of(stage.initiative()).get(0)).atZone(ZoneOffset.UTC).getMonth();
+        return days.due(years.of(stage.initiative()).get(0))
+                .atZone(ZoneOffset.UTC)
+                .getMonth();
     }
 
     private Stage operating() {
@@ -156,7 +171,11 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
     private UUID propose(Stage stage) {
         return creation.as(stage.director(), () -> {
             var form = creation.inTransaction(() -> commands.form(ProposeProjectStart.class, stage.initiative()));
-            return commands.submit(ProposeProjectStart.class, stage.initiative(), stage.client().answer(form.schema(), form.initial())).id();
+            return commands.submit(
+                            ProposeProjectStart.class,
+                            stage.initiative(),
+                            stage.client().answer(form.schema(), form.initial()))
+                    .id();
         });
     }
 
@@ -168,7 +187,9 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
     }
 
     private void assertNoTamperAlarm(Stage stage) {
-        assertThat(recordCheck.in(Set.of(AuditStream.initiative(stage.initiative())), Set.of("project", "gate", "budget", "operation-year")))
+        assertThat(recordCheck.in(
+                        Set.of(AuditStream.initiative(stage.initiative())),
+                        Set.of("project", "gate", "budget", "operation-year")))
                 .isEmpty();
     }
 

@@ -49,7 +49,8 @@ class ProjectAndYearRulesTest {
 
     @Test
     void aCancelledProjectCannotContinue() {
-        assertThat(errors(faults(GATING, shipped(GATING).replace("'KILL'", "'HOLD'")))).contains("gate-final");
+        assertThat(errors(faults(GATING, shipped(GATING).replace("'KILL'", "'HOLD'"))))
+                .contains("gate-final");
     }
 
     @Test
@@ -81,7 +82,9 @@ class ProjectAndYearRulesTest {
 
     @Test
     void reportsMustEndWithTheLastPeriod() {
-        assertThat(faults(YEAR, repeatingReportsWhile("!= 2"))).extracting(ModelFault::key).containsExactly("year-periods");
+        assertThat(faults(YEAR, repeatingReportsWhile("!= 2")))
+                .extracting(ModelFault::key)
+                .containsExactly("year-periods");
     }
 
     private static String repeatingReportsWhile(String comparison) {

@@ -24,14 +24,26 @@ final class RandomChange {
 
     private record Condition(String text, Predicate<Answer> holds) {}
 
-    private enum Kind { STEP, BRANCH, LOOP, WAIT, REMINDER, TIMEOUT, REMOVE, MOVE, PARALLELISE, REDIRECT }
+    private enum Kind {
+        STEP,
+        BRANCH,
+        LOOP,
+        WAIT,
+        REMINDER,
+        TIMEOUT,
+        REMOVE,
+        MOVE,
+        PARALLELISE,
+        REDIRECT
+    }
 
     private static final List<Condition> CONDITIONS = List.of(
             new Condition("@Ticked", Answer::ticked),
             new Condition("@Amount > 5", it -> it.amount() > 5),
             new Condition("@Risk == 'HIGH' and not @Ticked", it -> it.risk().equals("HIGH") && !it.ticked()),
             new Condition("@Risk == 'LOW' or @Amount le 2", it -> it.risk().equals("LOW") || it.amount() <= 2));
-    private static final List<Class<? extends Gateway>> GATEWAYS = List.of(ExclusiveGateway.class, InclusiveGateway.class, ParallelGateway.class);
+    private static final List<Class<? extends Gateway>> GATEWAYS =
+            List.of(ExclusiveGateway.class, InclusiveGateway.class, ParallelGateway.class);
 
     final Redrawing model;
 
@@ -48,7 +60,9 @@ final class RandomChange {
         this.question = "own" + model.process().getId().replace("-", "");
         Kind kind = pick(List.of(Kind.values()));
         SequenceFlow flow = any(SequenceFlow.class);
-        Activity step = pick(model.process().getChildElementsByType(Activity.class).stream().filter(it -> !it.getOutgoing().isEmpty()).toList());
+        Activity step = pick(model.process().getChildElementsByType(Activity.class).stream()
+                .filter(it -> !it.getOutgoing().isEmpty())
+                .toList());
         this.description = path + " " + kind + " " + flow.getId() + " " + step.getId();
         apply(kind, flow, step);
     }
@@ -64,8 +78,13 @@ final class RandomChange {
             case BRANCH -> branch(model.insert(flow, model.step(question)));
             case LOOP -> loop(flow, step);
             case WAIT -> model.insert(flow, model.timer(IntermediateCatchEvent.class));
-            case REMINDER -> model.insert(model.connect(model.timerOn(step, false), model.add(EndEvent.class)), model.service(Vocabulary.REMINDER));
-            case TIMEOUT -> model.connect(model.timerOn(step, true), model.after(step.getId()).getTarget());
+            case REMINDER ->
+                model.insert(
+                        model.connect(model.timerOn(step, false), model.add(EndEvent.class)),
+                        model.service(Vocabulary.REMINDER));
+            case TIMEOUT ->
+                model.connect(
+                        model.timerOn(step, true), model.after(step.getId()).getTarget());
             case REMOVE -> model.remove(step);
             case MOVE -> {
                 model.bypass(step);
@@ -78,7 +97,8 @@ final class RandomChange {
 
     private void branch(SequenceFlow flow) {
         Class<? extends Gateway> split = pick(GATEWAYS);
-        List<SequenceFlow> branches = model.branch(flow, question, split, random.nextInt(4) == 0 ? pick(GATEWAYS) : split);
+        List<SequenceFlow> branches =
+                model.branch(flow, question, split, random.nextInt(4) == 0 ? pick(GATEWAYS) : split);
         Predicate<Answer> left = split == ParallelGateway.class ? it -> true : condition(branches.get(0));
         Predicate<Answer> right = it -> true;
         if (split == ExclusiveGateway.class) {

@@ -3,11 +3,8 @@ package org.hito.workflow.region;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.hito.workflow.task.MyTasks.TaskView;
-import java.util.Comparator;
-import org.hito.project.register.Projects;
-import org.hito.project.proposal.ProposeProjectStart;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,9 +16,12 @@ import java.util.stream.IntStream;
 import org.camunda.bpm.engine.ManagementService;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.project.proposal.ProposeProjectStart;
+import org.hito.project.register.Projects;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.region.RandomChange.Answer;
 import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.MyTasks.TaskView;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.Logger;
@@ -38,15 +38,29 @@ class RandomModelChangesIT extends ReleaseTestBase {
 
     private static final Logger LOG = LoggerFactory.getLogger(RandomModelChangesIT.class);
     private static final List<String> MODELS = List.of(
-            "creation/initiative-lifecycle", "creation/phase-mobilisation", "creation/phase-strategy", "creation/phase-structuring",
-            "creation/phase-implementation", "council/council-approval", "operation/operating-year", "project/project-gating",
-            "project/project-stage", "project/project-gate");
+            "creation/initiative-lifecycle",
+            "creation/phase-mobilisation",
+            "creation/phase-strategy",
+            "creation/phase-structuring",
+            "creation/phase-implementation",
+            "council/council-approval",
+            "operation/operating-year",
+            "project/project-gating",
+            "project/project-stage",
+            "project/project-gate");
     private static final int MAX_MOVES = 400;
 
-    @Autowired FormCommands commands;
-    @Autowired Projects projects;
-    @Autowired ManagementService jobs;
-    @Autowired JdbcClient jdbc;
+    @Autowired
+    FormCommands commands;
+
+    @Autowired
+    Projects projects;
+
+    @Autowired
+    ManagementService jobs;
+
+    @Autowired
+    JdbcClient jdbc;
 
     private final Map<String, List<Answer>> answers = new HashMap<>();
 
@@ -58,9 +72,13 @@ class RandomModelChangesIT extends ReleaseTestBase {
     @MethodSource("seeds")
     void a_change_is_rejected_with_its_cause_or_runs_to_the_end_as_drawn(int seed) {
         Random random = new Random(new SplittableRandom(seed).nextLong());
-        List<RandomChange> accepted = MODELS.stream().map(it -> new RandomChange(it, random)).filter(it -> isAccepted(seed, it)).toList();
+        List<RandomChange> accepted = MODELS.stream()
+                .map(it -> new RandomChange(it, random))
+                .filter(it -> isAccepted(seed, it))
+                .toList();
         Map<String, String> files = new HashMap<>();
-        accepted.forEach(it -> it.model.files().forEach((name, content) -> files.put(name, new String(content, UTF_8))));
+        accepted.forEach(
+                it -> it.model.files().forEach((name, content) -> files.put(name, new String(content, UTF_8))));
         activate(files);
 
         Stage stage = creation.registered();
@@ -73,14 +91,21 @@ class RandomModelChangesIT extends ReleaseTestBase {
         assertThat(projects.get(project).status()).hasToString("CLOSED");
 
         for (RandomChange change : accepted) {
-            change.consequences().forEach((form, condition) -> assertThat(answersTo(form)).as("%s", change)
-                    .hasSameSizeAs(answersTo(change.question).stream().filter(condition).toList()));
+            change.consequences().forEach((form, condition) -> assertThat(answersTo(form))
+                    .as("%s", change)
+                    .hasSameSizeAs(answersTo(change.question).stream()
+                            .filter(condition)
+                            .toList()));
         }
     }
 
     private static boolean isAccepted(int seed, RandomChange change) {
         List<ModelFault> faults = change.model.faults();
-        LOG.info("Seed {}: {}: {}", seed, change, faults.stream().map(ModelFault::key).toList());
+        LOG.info(
+                "Seed {}: {}: {}",
+                seed,
+                change,
+                faults.stream().map(ModelFault::key).toList());
         for (ModelFault fault : faults) {
             assertThat(fault.key()).as("%s: %s", change, fault).isNotIn("file-incomplete", "bpmn-unreadable");
             assertThat(fault.message(Locale.forLanguageTag("es"))).isNotEqualTo(fault.message(Locale.ENGLISH));
@@ -90,11 +115,16 @@ class RandomModelChangesIT extends ReleaseTestBase {
 
     /** Makes any of the moves that are open in the first instance of the process, or in what it has called. */
     private void playUntilEndOf(String process, Stage stage, Random random) {
-        String root = jdbc.sql("SELECT proc_inst_id_ FROM act_ru_variable v JOIN act_re_procdef d ON d.id_ = v.proc_def_id_ WHERE v.text_ = ? AND d.key_ = ?")
-                .params(stage.initiative().toString(), process).query(String.class).single();
+        String root = jdbc.sql(
+                        "SELECT proc_inst_id_ FROM act_ru_variable v JOIN act_re_procdef d ON d.id_ = v.proc_def_id_ WHERE v.text_ = ? AND d.key_ = ?")
+                .params(stage.initiative().toString(), process)
+                .query(String.class)
+                .single();
         for (int move = 0; !idsUnder(root, "SELECT id FROM tree").isEmpty(); move++) {
             List<Runnable> moves = moves(root, stage, random);
-            assertThat(moves).as("moves in %s at %s", process, idsUnder(root, "SELECT act_id_ FROM tree")).isNotEmpty();
+            assertThat(moves)
+                    .as("moves in %s at %s", process, idsUnder(root, "SELECT act_id_ FROM tree"))
+                    .isNotEmpty();
             assertThat(move).isLessThan(MAX_MOVES);
             moves.get(random.nextInt(moves.size())).run();
         }
@@ -107,7 +137,9 @@ class RandomModelChangesIT extends ReleaseTestBase {
                 .filter(it -> tasks.contains(it.id()))
                 .sorted(Comparator.comparing(TaskView::definition))
                 .forEach(task -> moves.add(() -> creation.work(stage, task, data -> answer(data, random))));
-        idsUnder(root, "SELECT j.id_ FROM act_ru_job j JOIN tree ON tree.id = j.execution_id_ WHERE j.handler_cfg_ LIKE '%Own%' ORDER BY j.handler_cfg_")
+        idsUnder(
+                        root,
+                        "SELECT j.id_ FROM act_ru_job j JOIN tree ON tree.id = j.execution_id_ WHERE j.handler_cfg_ LIKE '%Own%' ORDER BY j.handler_cfg_")
                 .forEach(timer -> moves.add(() -> jobs.executeJob(timer)));
         if (idsUnder(root, "SELECT act_id_ FROM tree").contains("UserTask_VoteOnMilestone")) {
             moves.add(() -> creation.council(stage, random.nextInt(4) == 0 ? Vote.RETURN : Vote.APPROVE));
@@ -116,21 +148,31 @@ class RandomModelChangesIT extends ReleaseTestBase {
     }
 
     private List<String> idsUnder(String root, String query) {
-        return jdbc.sql("""
+        return jdbc.sql(
+                        """
                 WITH RECURSIVE tree AS (
                     SELECT id_ AS id, act_id_ FROM act_ru_execution WHERE id_ = ?
                     UNION SELECT e.id_, e.act_id_ FROM act_ru_execution e JOIN tree ON tree.id IN (e.parent_id_, e.super_exec_))
-                """ + query)
-                .param(root).query(String.class).list();
+                """
+                                + query)
+                .param(root)
+                .query(String.class)
+                .list();
     }
 
     private void answer(ObjectNode data, Random random) {
-        data.propertyNames().stream().filter(it -> it.endsWith("Ticked")).findFirst().ifPresent(key -> {
-            String form = key.replace("Ticked", "");
-            Answer answer = new Answer(random.nextBoolean(), random.nextInt(11), random.nextBoolean() ? "LOW" : "HIGH");
-            data.put(key, answer.ticked()).put(form + "Amount", answer.amount()).put(form + "Risk", answer.risk());
-            answersTo(form).add(answer);
-        });
+        data.propertyNames().stream()
+                .filter(it -> it.endsWith("Ticked"))
+                .findFirst()
+                .ifPresent(key -> {
+                    String form = key.replace("Ticked", "");
+                    Answer answer =
+                            new Answer(random.nextBoolean(), random.nextInt(11), random.nextBoolean() ? "LOW" : "HIGH");
+                    data.put(key, answer.ticked())
+                            .put(form + "Amount", answer.amount())
+                            .put(form + "Risk", answer.risk());
+                    answersTo(form).add(answer);
+                });
     }
 
     private List<Answer> answersTo(String form) {
@@ -140,7 +182,11 @@ class RandomModelChangesIT extends ReleaseTestBase {
     private UUID propose(Stage stage) {
         return creation.as(stage.director(), () -> {
             var form = creation.inTransaction(() -> commands.form(ProposeProjectStart.class, stage.initiative()));
-            return commands.submit(ProposeProjectStart.class, stage.initiative(), stage.client().answer(form.schema(), form.initial())).id();
+            return commands.submit(
+                            ProposeProjectStart.class,
+                            stage.initiative(),
+                            stage.client().answer(form.schema(), form.initial()))
+                    .id();
         });
     }
 }

@@ -26,7 +26,8 @@ import org.hito.workflow.engine.ShippedModels;
 /** Changes a shipped model as an analyst would in Camunda Modeler, without the layout. */
 final class Redrawing {
 
-    private static final String FORM = """
+    private static final String FORM =
+            """
             {"id":"%1$s","type":"default","components":[
               {"type":"checkbox","key":"%1$sTicked","label":"Aplica"},
               {"type":"number","key":"%1$sAmount","label":"Monto"},
@@ -43,7 +44,8 @@ final class Redrawing {
     /** @param path such as {@code creation/phase-strategy} */
     Redrawing(String path) {
         file = "bpmn/" + path + ".bpmn";
-        String xml = new String(ShippedModels.files().get(file), UTF_8).replaceAll("(?s)<(bpmndi:BPMNDiagram|bpmn:laneSet)\\b.*?</\\1>", "");
+        String xml = new String(ShippedModels.files().get(file), UTF_8)
+                .replaceAll("(?s)<(bpmndi:BPMNDiagram|bpmn:laneSet)\\b.*?</\\1>", "");
         model = Bpmn.readModelFromStream(new ByteArrayInputStream(xml.getBytes(UTF_8)));
         process = model.getModelElementsByType(Process.class).iterator().next();
     }
@@ -61,7 +63,10 @@ final class Redrawing {
     }
 
     SequenceFlow flow(String source, String target) {
-        return node(source).getOutgoing().stream().filter(it -> it.getTarget().getId().equals(target)).findFirst().orElseThrow();
+        return node(source).getOutgoing().stream()
+                .filter(it -> it.getTarget().getId().equals(target))
+                .findFirst()
+                .orElseThrow();
     }
 
     <T extends FlowNode> T add(Class<T> type) {
@@ -77,7 +82,9 @@ final class Redrawing {
         task.setCamundaFormRef(form);
         task.setCamundaFormRefBinding("deployment");
         task.setCamundaCandidateGroups("director");
-        files.put("forms/" + file.split("/", -1)[1] + "/" + form + ".form", FORM.formatted(form).getBytes(UTF_8));
+        files.put(
+                "forms/" + file.split("/", -1)[1] + "/" + form + ".form",
+                FORM.formatted(form).getBytes(UTF_8));
         return task;
     }
 
@@ -138,7 +145,8 @@ final class Redrawing {
     }
 
     /** Inserts two branches, each with one step, and returns their first flows. */
-    List<SequenceFlow> branch(SequenceFlow flow, String prefix, Class<? extends Gateway> splitType, Class<? extends Gateway> joinType) {
+    List<SequenceFlow> branch(
+            SequenceFlow flow, String prefix, Class<? extends Gateway> splitType, Class<? extends Gateway> joinType) {
         Gateway split = add(splitType);
         Gateway join = add(joinType);
         SequenceFlow first = insert(flow, split);
@@ -169,7 +177,8 @@ final class Redrawing {
     }
 
     List<ModelFault> faults() {
-        return new RegionModels(ShippedModels.files(), files()).faults().stream().filter(ModelFault::blocksUpload).toList();
+        return new RegionModels(ShippedModels.files(), files())
+                .faults().stream().filter(ModelFault::blocksUpload).toList();
     }
 
     private <T extends FlowNode> T documented(T node) {

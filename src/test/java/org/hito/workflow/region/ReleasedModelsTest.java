@@ -39,7 +39,8 @@ class ReleasedModelsTest {
 
     @Test
     void eachReleasedFilePassesAloneAmongTodaysFiles() {
-        assertThat(released).isNotEmpty().allSatisfy((file, content) -> assertThat(faults(file, content)).isEmpty());
+        assertThat(released).isNotEmpty().allSatisfy((file, content) -> assertThat(faults(file, content))
+                .isEmpty());
     }
 
     @Test
@@ -47,7 +48,8 @@ class ReleasedModelsTest {
         assertThat(released.keySet())
                 .filteredOn(file -> file.endsWith(".bpmn"))
                 .isNotEmpty()
-                .allSatisfy(file -> assertThat(scopes(shipped.get(file))).containsAllEntriesOf(scopes(released.get(file))));
+                .allSatisfy(
+                        file -> assertThat(scopes(shipped.get(file))).containsAllEntriesOf(scopes(released.get(file))));
     }
 
     @Test
@@ -105,7 +107,9 @@ class ReleasedModelsTest {
         shipped.replaceAll((any, content) -> replaced(content, name, successor));
 
         // The simulation warns that the step differs from its successor.
-        assertThat(faults(file, released.get(file))).filteredOn(it -> !it.warning()).isEmpty();
+        assertThat(faults(file, released.get(file)))
+                .filteredOn(it -> !it.warning())
+                .isEmpty();
     }
 
     private List<ModelFault> faults(String file, byte[] regional) {
@@ -113,8 +117,11 @@ class ReleasedModelsTest {
     }
 
     private static Map<String, String> scopes(byte[] model) {
-        return Bpmn.readModelFromStream(new ByteArrayInputStream(model)).getModelElementsByType(FlowElement.class).stream()
-                .collect(Collectors.toMap(FlowElement::getId, it -> it.getParentElement().getAttributeValue("id")));
+        return Bpmn.readModelFromStream(new ByteArrayInputStream(model))
+                .getModelElementsByType(FlowElement.class)
+                .stream()
+                .collect(Collectors.toMap(
+                        FlowElement::getId, it -> it.getParentElement().getAttributeValue("id")));
     }
 
     private static byte[] withField(byte[] form, String type) {

@@ -27,11 +27,16 @@ class SimulationCheckTest {
 
     @Test
     void the_shipped_models_pass() {
-        assertThat(new RegionModels(ShippedModels.files(), ShippedModels.files()).faults()).isEmpty();
+        assertThat(new RegionModels(ShippedModels.files(), ShippedModels.files()).faults())
+                .isEmpty();
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
             askTicked | !askTicked |
             askRisk == 'LOW' | askRisk == 'HIGH' |
             askAmount > 5 | askAmount <= 5 or askAmount == null |
@@ -66,14 +71,20 @@ class SimulationCheckTest {
 
     @Test
     void a_parallel_join_of_optional_branches_is_a_deadlock() {
-        phase.when(phase.branch(afterQuestion(), "", InclusiveGateway.class, ParallelGateway.class).get(0), "askTicked");
+        phase.when(
+                phase.branch(afterQuestion(), "", InclusiveGateway.class, ParallelGateway.class)
+                        .get(0),
+                "askTicked");
 
         assertThat(keys(phase)).containsExactly("deadlock");
     }
 
     @Test
     void an_inclusive_join_waits_only_for_the_branches_taken() {
-        phase.when(phase.branch(afterQuestion(), "", InclusiveGateway.class, InclusiveGateway.class).get(0), "askTicked");
+        phase.when(
+                phase.branch(afterQuestion(), "", InclusiveGateway.class, InclusiveGateway.class)
+                        .get(0),
+                "askTicked");
 
         assertThat(keys(phase)).isEmpty();
     }
@@ -87,7 +98,10 @@ class SimulationCheckTest {
 
     @Test
     void a_parallel_gateway_takes_no_conditions() {
-        phase.when(phase.branch(afterQuestion(), "", ParallelGateway.class, ParallelGateway.class).get(0), "askTicked");
+        phase.when(
+                phase.branch(afterQuestion(), "", ParallelGateway.class, ParallelGateway.class)
+                        .get(0),
+                "askTicked");
 
         assertThat(keys(phase)).containsExactly("condition-ignored");
     }
@@ -109,7 +123,9 @@ class SimulationCheckTest {
 
     @Test
     void a_reminder_has_its_own_end() {
-        SequenceFlow last = phase.insert(phase.connect(phase.timerOn(phase.node(STEP), false), phase.add(EndEvent.class)), phase.service(Vocabulary.REMINDER));
+        SequenceFlow last = phase.insert(
+                phase.connect(phase.timerOn(phase.node(STEP), false), phase.add(EndEvent.class)),
+                phase.service(Vocabulary.REMINDER));
         assertThat(keys(phase)).isEmpty();
 
         phase.connect(last.getSource(), phase.node("UserTask_DefineVision"));
@@ -169,7 +185,10 @@ class SimulationCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             i18n/forms_en.properties | key=\\u12
             bpmn/creation/phase-strategy.bpmn | <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" targetNamespace="x"><process id="phase-strategy"/></definitions>
             forms/project/map-cluster.form | {"id":"map-cluster","components":[{"type":"checkbox","key":"a"}]}
@@ -177,7 +196,8 @@ class SimulationCheckTest {
             forms/creation/own.form | {"id":"own","components":[{"type":"image"}]}
             """)
     void an_unusable_file_is_an_error_in_both_languages(String file, String content) {
-        List<ModelFault> faults = new RegionModels(ShippedModels.files(), new TreeMap<>(Map.of(file, content.getBytes(UTF_8)))).faults();
+        List<ModelFault> faults =
+                new RegionModels(ShippedModels.files(), new TreeMap<>(Map.of(file, content.getBytes(UTF_8)))).faults();
 
         assertThat(faults).isNotEmpty().allSatisfy(it -> {
             assertThat(it.warning()).isFalse();
@@ -217,7 +237,9 @@ class SimulationCheckTest {
 
     @Test
     void a_form_may_have_capitals_in_its_file_name() {
-        assertThat(ModelFiles.spelledLikeId("forms/creation/Check-Plan.form", "{\"id\":\"check-plan\"}".getBytes(UTF_8))).isEqualTo("forms/creation/check-plan.form");
+        assertThat(ModelFiles.spelledLikeId(
+                        "forms/creation/Check-Plan.form", "{\"id\":\"check-plan\"}".getBytes(UTF_8)))
+                .isEqualTo("forms/creation/check-plan.form");
     }
 
     private SequenceFlow afterQuestion() {

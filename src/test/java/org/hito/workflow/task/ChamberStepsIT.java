@@ -105,13 +105,17 @@ class ChamberStepsIT extends ReleaseTestBase {
     void administratorsAndAuditorsCannotHoldSteps() {
         UUID auditor = creation.person("auditor", "AUDITOR");
 
-        assertThat(assignees.people().stream().flatMap(it -> assignees.person(it.value()).stream())).contains(lawyer).doesNotContain(admin, auditor);
+        assertThat(assignees.people().stream().flatMap(it -> assignees.person(it.value()).stream()))
+                .contains(lawyer)
+                .doesNotContain(admin, auditor);
     }
 
     @Test
     void aTaskFollowsItsGroupAndOtherwiseGoesToTheDirector() {
         ChangedProcess process = new ChangedProcess(PHASE).step(FIRST, REVIEW, groups(key));
-        assertThat(assignees.notices(process.bytes())).extracting(ModelFault::key).containsExactly("group-unknown");
+        assertThat(assignees.notices(process.bytes()))
+                .extracting(ModelFault::key)
+                .containsExactly("group-unknown");
         Stage stage = start(process);
         creation.work(stage);
         String task = "/tasks/" + creation.open(stage).get(0).id();
@@ -127,7 +131,8 @@ class ChamberStepsIT extends ReleaseTestBase {
         UUID colleague = creation.person("colega", null);
         api(admin, 200, change(group, lawyer, colleague));
         assertThat(page(lawyer, task)).contains("Mi borrador");
-        assertThat(events.stream(TaskOpened.class).flatMap(it -> it.audience().stream())).containsExactly("named@" + lawyer, "named@" + colleague);
+        assertThat(events.stream(TaskOpened.class).flatMap(it -> it.audience().stream()))
+                .containsExactly("named@" + lawyer, "named@" + colleague);
 
         api(admin, 200, change(group, colleague));
         api(lawyer, 404, get("/api" + task));
@@ -135,7 +140,8 @@ class ChamberStepsIT extends ReleaseTestBase {
 
         api(admin, 204, delete(group));
         assertThat(creation.waiting(stage)).containsExactly(REVIEW);
-        assertThat(page(stage.director(), "/initiatives/" + stage.initiative() + "/history")).contains("«Revisión jurídica» pasó a la dirección");
+        assertThat(page(stage.director(), "/initiatives/" + stage.initiative() + "/history"))
+                .contains("«Revisión jurídica» pasó a la dirección");
         assertThat(records.in(Set.of(), Set.of("task-group"))).isEmpty();
     }
 
@@ -149,23 +155,36 @@ class ChamberStepsIT extends ReleaseTestBase {
         api(admin, 422, create("a,b"));
         clock.advance(Duration.ofDays(2));
         String path = group.substring("/api".length());
-        Answer.of(mvc, 302, post(path + "/change").param("name", "Asuntos legales").with(as.visitor(admin)));
+        Answer.of(
+                mvc,
+                302,
+                post(path + "/change").param("name", "Asuntos legales").with(as.visitor(admin)));
         assertThat(page(admin, "/task-groups")).contains("Asuntos legales", key);
         assertThat(page(admin, path + "?at=2031-02-03")).contains("Oficina jurídica", username(lawyer));
 
-        jdbc.sql("UPDATE inbox_group SET members = ARRAY[?] WHERE key = ?").params(admin, key).update();
+        jdbc.sql("UPDATE inbox_group SET members = ARRAY[?] WHERE key = ?")
+                .params(admin, key)
+                .update();
         assertThat(records.in(Set.of(), Set.of("task-group"))).hasSize(1);
         api(admin, 200, change(group));
     }
 
     @Test
     void aNamedPersonReadsThePhaseOnlyWhileTheTaskIsOpenAndDoesItsRework() {
-        Stage stage = start(new ChangedProcess(PHASE).step("UserTask_RecordCommitments", REVIEW, groups("director") + " " + assignee()));
+        Stage stage = start(new ChangedProcess(PHASE)
+                .step("UserTask_RecordCommitments", REVIEW, groups("director") + " " + assignee()));
         creation.workUntilNothingWaits(stage);
         String task = "/tasks/" + creation.open(by(lawyer, stage)).get(0).id();
         String page = page(lawyer, task);
-        assertThat(page).contains("Respuestas de los pasos anteriores").doesNotContain("/initiatives/" + stage.initiative());
-        String evidence = Pattern.compile("/documents/[0-9a-f-]{36}").matcher(page).results().findFirst().orElseThrow().group();
+        assertThat(page)
+                .contains("Respuestas de los pasos anteriores")
+                .doesNotContain("/initiatives/" + stage.initiative());
+        String evidence = Pattern.compile("/documents/[0-9a-f-]{36}")
+                .matcher(page)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group();
         api(lawyer, 200, get("/api" + evidence));
         api(lawyer, 404, get("/api/documents/" + creation.upload(stage)));
         api(lawyer, 200, get("/api/documents/" + creation.upload(by(lawyer, stage))));
@@ -183,7 +202,10 @@ class ChamberStepsIT extends ReleaseTestBase {
         assertThat(creation.waiting(stage)).isEmpty();
         assertThat(creation.waiting(by(lawyer, stage))).containsExactly("rework-step");
 
-        api(admin, 200, patch("/api/people/" + lawyer).contentType("application/json").content("{\"enabled\":false}"));
+        api(
+                admin,
+                200,
+                patch("/api/people/" + lawyer).contentType("application/json").content("{\"enabled\":false}"));
         assertThat(creation.open(stage).get(0).fallbackReason()).contains(username(lawyer));
     }
 
@@ -199,35 +221,51 @@ class ChamberStepsIT extends ReleaseTestBase {
             inbox.due("phase-mobilisation", stage.initiative().toString(), MONDAY);
             return stage;
         });
-        assertThat(creation.open(by(creation.chair(stage), stage))).extracting(TaskView::due).containsExactly(calendar.endOf(LocalDate.parse("2031-02-10")));
+        assertThat(creation.open(by(creation.chair(stage), stage)))
+                .extracting(TaskView::due)
+                .containsExactly(calendar.endOf(LocalDate.parse("2031-02-10")));
     }
 
     @Test
     void stepsBetweenPhasesBelongToTheNextMilestone() {
-        Stage stage = start(new ChangedProcess("creation/initiative-lifecycle").step("CallActivity_Mobilisation", REVIEW, assignee())
+        Stage stage = start(new ChangedProcess("creation/initiative-lifecycle")
+                .step("CallActivity_Mobilisation", REVIEW, assignee())
                 .step("CallActivity_ApproveMobilisation", "file-minutes", groups("director")));
         for (Vote vote : List.of(Vote.RETURN, Vote.APPROVE)) {
             creation.workUntilNothingWaits(stage);
-            assertThat(creation.open(by(lawyer, stage))).extracting(TaskView::due).containsExactly(planned.of(stage.initiative(), Phase.MOBILISATION));
-            assertThat(page(stage.director(), "/initiatives/" + stage.initiative())).contains("Revisión jurídica");
+            assertThat(creation.open(by(lawyer, stage)))
+                    .extracting(TaskView::due)
+                    .containsExactly(planned.of(stage.initiative(), Phase.MOBILISATION));
+            assertThat(page(stage.director(), "/initiatives/" + stage.initiative()))
+                    .contains("Revisión jurídica");
             clock.advance(Duration.ofHours(1));
             creation.work(by(lawyer, stage), data -> data.put("opinion", "Concepto " + vote));
-            assertThat(page(creation.chair(stage), "/initiatives/" + stage.initiative() + "/dossier?phase=MOBILISATION")).contains("Concepto " + vote);
+            assertThat(page(
+                            creation.chair(stage),
+                            "/initiatives/" + stage.initiative() + "/dossier?phase=MOBILISATION"))
+                    .contains("Concepto " + vote);
             creation.council(stage, vote);
         }
         assertThat(dossiers.of(stage.initiative())).hasSize(2);
-        assertThat(creation.open(stage)).extracting(TaskView::due).containsExactly(planned.of(stage.initiative(), Phase.STRATEGY));
-        assertThat(page(stage.director(), "/initiatives/" + stage.initiative() + "/dossier?phase=IMPLEMENTATION")).doesNotContain("Concepto APPROVE");
-        assertThat(records.in(Set.of(AuditStream.initiative(stage.initiative())), Set.of("answer", "dossier"))).isEmpty();
+        assertThat(creation.open(stage))
+                .extracting(TaskView::due)
+                .containsExactly(planned.of(stage.initiative(), Phase.STRATEGY));
+        assertThat(page(stage.director(), "/initiatives/" + stage.initiative() + "/dossier?phase=IMPLEMENTATION"))
+                .doesNotContain("Concepto APPROVE");
+        assertThat(records.in(Set.of(AuditStream.initiative(stage.initiative())), Set.of("answer", "dossier")))
+                .isEmpty();
     }
 
     @Test
     void aCycleRemindsTheHoldersAsOftenAsItSays() {
         Stage stage = start(new ChangedProcess(PHASE).reminder(FIRST, "R3/P1W", "remindDelegate", ""));
         assertThat(fireTimers(stage, "Timer")).containsExactly(7L, 14L, 21L);
-        assertThat(creation.trail(stage)).filteredOn(TaskRecords.REMINDED::equals).hasSize(3);
+        assertThat(creation.trail(stage))
+                .filteredOn(TaskRecords.REMINDED::equals)
+                .hasSize(3);
         assertThat(page(stage.director(), "/inbox")).containsOnlyOnce("Falta su respuesta.");
-        assertThat(page(stage.director(), "/initiatives/" + stage.initiative() + "/history")).contains("recordatorio «Recordar»");
+        assertThat(page(stage.director(), "/initiatives/" + stage.initiative() + "/history"))
+                .contains("recordatorio «Recordar»");
         creation.workUntilNothingWaits(stage);
         assertThat(dossiers.of(stage.initiative())).hasSize(1);
     }
@@ -236,44 +274,73 @@ class ChamberStepsIT extends ReleaseTestBase {
     void aReminderGoesToItsRecipientsInstead() {
         createGroup(lawyer);
         fireTimers(start(new ChangedProcess(PHASE).reminder(FIRST, "P2D", "remindDelegate", key)), "Timer");
-        assertThat(events.stream(ReminderSent.class).map(ReminderSent::recipients)).containsExactly(Set.of(lawyer));
+        assertThat(events.stream(ReminderSent.class).map(ReminderSent::recipients))
+                .containsExactly(Set.of(lawyer));
     }
 
     @Test
     void borrowedNotificationsRemindWithoutAFalseEntry() {
-        Map<String, String> files = new TreeMap<>(new ChangedProcess(PHASE).replace("timeDate", "timeDuration").replace("${plannedDate.of(execution)}", "P2D").files());
-        files.putAll(new ChangedProcess("project/project-stage").reminder("UserTask_ScreenProject", "P1D", "remindOwnerDelegate", "").files());
+        Map<String, String> files = new TreeMap<>(new ChangedProcess(PHASE)
+                .replace("timeDate", "timeDuration")
+                .replace("${plannedDate.of(execution)}", "P2D")
+                .files());
+        files.putAll(new ChangedProcess("project/project-stage")
+                .reminder("UserTask_ScreenProject", "P1D", "remindOwnerDelegate", "")
+                .files());
         activateUnchecked(files);
         Stage stage = creation.registered();
         assertThat(fireTimers(stage, "StartEvent_PlannedDatePassed")).containsExactly(2L);
         proposeProject(stage);
         creation.workOn(stage, "decide-gate");
         assertThat(fireTimers(stage, "Timer")).containsExactly(3L);
-        assertThat(creation.trail(stage)).doesNotContain("initiative.delayed").filteredOn(TaskRecords.REMINDED::equals).hasSize(2);
+        assertThat(creation.trail(stage))
+                .doesNotContain("initiative.delayed")
+                .filteredOn(TaskRecords.REMINDED::equals)
+                .hasSize(2);
     }
 
     /** The lawyer is in no team, and also gets the standard steps of creation. */
     @Test
     void anOutsiderCompletesStepsInEveryExtensibleProcess() {
         Map<String, String> places = Map.of(
-                "creation/initiative-lifecycle", "StartEvent_InitiativeRegistered",
-                PHASE, "ServiceTask_CompileDossier",
-                "creation/phase-strategy", "UserTask_WriteNarrative",
-                "creation/phase-structuring", "UserTask_SecureResources",
-                "creation/phase-implementation", "ServiceTask_EnterPhase",
-                "operation/founding", "StartEvent_DesignApproved",
-                "operation/operating-year", "UserTask_ReviewFactors",
-                "project/project-gating", "StartEvent_ProjectProposed",
-                "project/project-stage", "UserTask_ScreenProject",
-                "project/project-gate", "StartEvent_GateReached");
+                "creation/initiative-lifecycle",
+                "StartEvent_InitiativeRegistered",
+                PHASE,
+                "ServiceTask_CompileDossier",
+                "creation/phase-strategy",
+                "UserTask_WriteNarrative",
+                "creation/phase-structuring",
+                "UserTask_SecureResources",
+                "creation/phase-implementation",
+                "ServiceTask_EnterPhase",
+                "operation/founding",
+                "StartEvent_DesignApproved",
+                "operation/operating-year",
+                "UserTask_ReviewFactors",
+                "project/project-gating",
+                "StartEvent_ProjectProposed",
+                "project/project-stage",
+                "UserTask_ScreenProject",
+                "project/project-gate",
+                "StartEvent_GateReached");
         Map<String, String> files = new TreeMap<>();
-        places.forEach((process, after) -> files.putAll(new ChangedProcess(process).step(after, "review-" + process.split("/")[1], assignee()).files()));
-        files.replaceAll((name, text) -> !name.contains("/creation/") ? text : text.replaceAll("camunda:candidateGroups=\"[^\"]*\"", assignee()));
+        places.forEach((process, after) -> files.putAll(new ChangedProcess(process)
+                .step(after, "review-" + process.split("/")[1], assignee())
+                .files()));
+        files.replaceAll((name, text) -> !name.contains("/creation/")
+                ? text
+                : text.replaceAll("camunda:candidateGroups=\"[^\"]*\"", assignee()));
         activate(files);
         Stage stage = creation.registered();
         Set<String> reviewed = new TreeSet<>();
         boolean proposed = false;
-        for (int i = 0; i < 200 && creation.trail(stage).stream().filter("operation.year-begun"::equals).count() < 2; i++) {
+        for (int i = 0;
+                i < 200
+                        && creation.trail(stage).stream()
+                                        .filter("operation.year-begun"::equals)
+                                        .count()
+                                < 2;
+                i++) {
             clock.advance(Duration.ofMinutes(1));
             Stage worker = creation.open(stage).isEmpty() ? by(lawyer, stage) : stage;
             List<TaskView> open = creation.open(worker);
@@ -296,27 +363,35 @@ class ChamberStepsIT extends ReleaseTestBase {
             }
         }
         assertThat(reviewed).hasSameSizeAs(places.keySet());
-        assertThat(dossiers.of(stage.initiative()).get(0).content()).contains("review-initiative-lifecycle", "review-phase-mobilisation");
+        assertThat(dossiers.of(stage.initiative()).get(0).content())
+                .contains("review-initiative-lifecycle", "review-phase-mobilisation");
     }
 
     private String lastSubmission(Stage stage) {
-        return "/initiatives/" + stage.initiative() + "/history/" + (creation.trail(stage).lastIndexOf("task.submitted") + 1);
+        return "/initiatives/" + stage.initiative() + "/history/"
+                + (creation.trail(stage).lastIndexOf("task.submitted") + 1);
     }
 
     private void proposeProject(Stage stage) {
-        ObjectNode answers = creation.as(stage.director(), () -> creation.inTransaction(() -> {
-            TaskForms.Handed form = commands.form("propose-project", stage.initiative(), true);
-            return stage.client().answer(form.schema(), form.initial());
-        }));
+        ObjectNode answers = creation.as(
+                stage.director(),
+                () -> creation.inTransaction(() -> {
+                    TaskForms.Handed form = commands.form("propose-project", stage.initiative(), true);
+                    return stage.client().answer(form.schema(), form.initial());
+                }));
         api(stage.director(), 201, data(post("/api/initiatives/" + stage.initiative() + "/projects"), answers));
     }
 
     /** Runs an element's timers until none is left, and returns the days on which they fired, counted from the start. */
     private List<Long> fireTimers(Stage stage, String element) {
-        Set<String> instances = inbox.openIn(stage.initiative()).stream().map(TaskRow::processInstance).collect(Collectors.toSet()); 
+        Set<String> instances = inbox.openIn(stage.initiative()).stream()
+                .map(TaskRow::processInstance)
+                .collect(Collectors.toSet());
         List<Long> days = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
-            List<Job> timers = jobs.createJobQuery().activityId(element).list().stream().filter(it -> instances.contains(it.getProcessInstanceId())).toList();
+            List<Job> timers = jobs.createJobQuery().activityId(element).list().stream()
+                    .filter(it -> instances.contains(it.getProcessInstanceId()))
+                    .toList();
             for (Job job : timers) {
                 clock.moveTo(job.getDuedate().toInstant().plusSeconds(1));
                 days.add(Duration.between(MONDAY, clock.instant()).toDays());
@@ -348,11 +423,14 @@ class ChamberStepsIT extends ReleaseTestBase {
     }
 
     private String createGroup(UUID member) {
-        return "/api/task-groups/" + JSON.readTree(api(admin, 201, create(key, member))).path("id").asString();
+        return "/api/task-groups/"
+                + JSON.readTree(api(admin, 201, create(key, member))).path("id").asString();
     }
 
     private MockHttpServletRequestBuilder create(String groupKey, UUID... members) {
-        return data(post("/api/task-groups"), Map.of("name", "Oficina jurídica", "key", groupKey, "members", usernames(members)));
+        return data(
+                post("/api/task-groups"),
+                Map.of("name", "Oficina jurídica", "key", groupKey, "members", usernames(members)));
     }
 
     private MockHttpServletRequestBuilder change(String group, UUID... members) {

@@ -1,14 +1,10 @@
 package org.hito.creation.milestone.process;
 
-import org.hito.workflow.engine.ParseListeners;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.ExecutionListener;
 import org.camunda.bpm.engine.impl.bpmn.parser.AbstractBpmnParseListener;
-import org.camunda.bpm.engine.impl.bpmn.parser.BpmnParseListener;
 import org.camunda.bpm.engine.impl.cfg.AbstractProcessEnginePlugin;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
@@ -20,6 +16,7 @@ import org.hito.creation.milestone.CompileDossier;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
+import org.hito.workflow.engine.ParseListeners;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
@@ -54,8 +51,10 @@ class DeferredSubmission extends AbstractProcessEnginePlugin {
     private void submitIfDeferred(DelegateExecution execution) {
         if (execution.getVariable(ITEM) == null) {
             UUID initiative = UUID.fromString(execution.getProcessBusinessKey());
-            Phase phase = Objects.requireNonNull(initiatives.getObject().get(initiative).phase());
-            execution.setVariable(ITEM, compileDossier.getObject().execute(initiative, phase).toString());
+            Phase phase = Objects.requireNonNull(
+                    initiatives.getObject().get(initiative).phase());
+            execution.setVariable(
+                    ITEM, compileDossier.getObject().execute(initiative, phase).toString());
         }
     }
 
@@ -64,9 +63,11 @@ class DeferredSubmission extends AbstractProcessEnginePlugin {
         @Override
         public void parseCallActivity(Element element, ScopeImpl scope, ActivityImpl activity) {
             String process = ((ProcessDefinitionEntity) activity.getProcessDefinition()).getKey();
-            if (PhaseModels.LIFECYCLE.equals(process) && "council-approval".equals(element.attribute("calledElement"))) {
+            if (PhaseModels.LIFECYCLE.equals(process)
+                    && "council-approval".equals(element.attribute("calledElement"))) {
                 activity.setProperty(OPENS_VOTE, true);
-                activity.addBuiltInListener(ExecutionListener.EVENTNAME_START, (ExecutionListener) DeferredSubmission.this::submitIfDeferred);
+                activity.addBuiltInListener(ExecutionListener.EVENTNAME_START, (ExecutionListener)
+                        DeferredSubmission.this::submitIfDeferred);
             }
         }
     }

@@ -28,7 +28,8 @@ class ReleaseChangesApi {
         this.replay = replay;
     }
 
-    @Operation(summary = "Describe what a release changes, and which past results its decision tables would have changed")
+    @Operation(
+            summary = "Describe what a release changes, and which past results its decision tables would have changed")
     @GetMapping("/api/model-releases/{id}/changes")
     ReleaseChangesResponse changes(@PathVariable String id) {
         ModelRelease release = votes.readable(id);

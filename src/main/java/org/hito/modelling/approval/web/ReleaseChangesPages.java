@@ -37,7 +37,12 @@ class ReleaseChangesPages {
     private final DecisionReplay replay;
     private final Phrases phrases;
 
-    ReleaseChangesPages(ModelReleases releases, ReleaseVotes votes, ReleaseComparison comparison, DecisionReplay replay, Phrases phrases) {
+    ReleaseChangesPages(
+            ModelReleases releases,
+            ReleaseVotes votes,
+            ReleaseComparison comparison,
+            DecisionReplay replay,
+            Phrases phrases) {
         this.releases = releases;
         this.votes = votes;
         this.comparison = comparison;
@@ -49,7 +54,8 @@ class ReleaseChangesPages {
     String changes(@PathVariable String id, Model model) {
         ModelRelease release = votes.readable(id);
         List<FileChanges> files = comparison.changes(release);
-        Map<String, TableImpact> impacts = replay.impacts(release, files).stream().collect(Collectors.toMap(TableImpact::file, it -> it));
+        Map<String, TableImpact> impacts =
+                replay.impacts(release, files).stream().collect(Collectors.toMap(TableImpact::file, it -> it));
         List<FileSection> sections = new ArrayList<>();
         for (FileChanges file : files) {
             String anchor = "file-" + sections.size();
@@ -70,7 +76,9 @@ class ReleaseChangesPages {
         if (content == null || !file.endsWith(".bpmn")) {
             throw new NotFound("problem.model-not-found");
         }
-        return ResponseEntity.ok().contentType(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8)).body(content);
+        return ResponseEntity.ok()
+                .contentType(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8))
+                .body(content);
     }
 
     private List<Mark> marks(FileChanges file, String anchor) {

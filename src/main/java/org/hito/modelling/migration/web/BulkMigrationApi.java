@@ -31,7 +31,10 @@ class BulkMigrationApi {
 
     @GetMapping("/api/model-releases/{id}/migration")
     @Operation(summary = "Show the progress and the results of the latest bulk migration from this release")
-    BulkMigration status(@PathVariable String id, @RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+    BulkMigration status(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
         UUID source = releases.visible(id).id();
         BulkProgress progress = queue.progress(source);
         PageOf<BulkItem> page = queue.items(source, after, PageLimit.of(limit));

@@ -11,6 +11,7 @@ class MigrationMenu {
 
     @Bean
     SectionPage migrationSectionPage() {
-        return SectionPage.of(InitiativeSection.HISTORY, 25, "migration.title", "/migration").when(SectionPage.Reader::seesWork);
+        return SectionPage.of(InitiativeSection.HISTORY, 25, "migration.title", "/migration")
+                .when(SectionPage.Reader::seesWork);
     }
 }

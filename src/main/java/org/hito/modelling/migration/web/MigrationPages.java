@@ -33,7 +33,13 @@ class MigrationPages {
     private final InitiativeFrames frames;
     private final Commands commands;
 
-    MigrationPages(MigrationSubject.Loader subjects, OutdatedWork outdated, ModelReleases releases, StepWaivers waivers, InitiativeFrames frames, Commands commands) {
+    MigrationPages(
+            MigrationSubject.Loader subjects,
+            OutdatedWork outdated,
+            ModelReleases releases,
+            StepWaivers waivers,
+            InitiativeFrames frames,
+            Commands commands) {
         this.subjects = subjects;
         this.outdated = outdated;
         this.releases = releases;
@@ -63,7 +69,12 @@ class MigrationPages {
     /** The report is not stored, so this page does not redirect. */
     @PostMapping("/initiatives/{id}/migration/rehearsal")
     String rehearse(@PathVariable String id, @RequestParam(required = false) @Nullable String release, Model model) {
-        model.addAttribute("report", commands.run(RehearseMigration.class, Target.of(Ids.ofInitiative(id)), new RehearseMigration.RehearsalRequest(release)));
+        model.addAttribute(
+                "report",
+                commands.run(
+                        RehearseMigration.class,
+                        Target.of(Ids.ofInitiative(id)),
+                        new RehearseMigration.RehearsalRequest(release)));
         return ReadOnce.during(() -> show(id, model));
     }
 }

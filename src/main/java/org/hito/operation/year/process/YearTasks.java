@@ -104,9 +104,7 @@ class YearTasks implements TaskScopes, TaskSubjects {
         ReportingPeriod period = before == null ? year.nextPeriod() : year.period(before);
         return texts.getMessage(
                 "operation.period.of",
-                new Object[] {
-                    texts.getMessage(period.textKey(), null, language), String.valueOf(year.number())
-                },
+                new Object[] {texts.getMessage(period.textKey(), null, language), String.valueOf(year.number())},
                 language);
     }
 }

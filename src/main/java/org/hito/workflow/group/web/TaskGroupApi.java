@@ -24,7 +24,9 @@ class TaskGroupApi {
 
     @GetMapping("/api/task-groups")
     @Operation(summary = "List the groups to which models can assign tasks")
-    PageOf<TaskGroupView> all(@RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+    PageOf<TaskGroupView> all(
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
         return PageOf.of(directory.all(), after, PageLimit.of(limit), TaskGroupView::id);
     }
 

@@ -12,6 +12,7 @@ class TaskGroupMenu {
 
     @Bean
     MenuEntry taskGroupsMenuEntry() {
-        return MenuEntry.of(MenuSection.ADMINISTRATION, 25, "task-group.list", "/task-groups").onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);
+        return MenuEntry.of(MenuSection.ADMINISTRATION, 25, "task-group.list", "/task-groups")
+                .onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);
     }
 }

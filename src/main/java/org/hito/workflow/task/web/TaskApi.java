@@ -58,7 +58,8 @@ class TaskApi {
             CompleteTask complete,
             TaskForms forms,
             FormCommands commands,
-            FormSubmission submission, TaskContext context) {
+            FormSubmission submission,
+            TaskContext context) {
         this.tasks = tasks;
         this.handle = handle;
         this.complete = complete;
@@ -93,7 +94,10 @@ class TaskApi {
 
     @GetMapping("/api/tasks/{id}/context")
     @Operation(summary = "List the earlier answers that the holder of a step assigned by the chamber may read")
-    PageOf<TaskContext.EarlierStep> context(@PathVariable String id, @RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+    PageOf<TaskContext.EarlierStep> context(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
         return PageOf.of(context.of(id), after, PageLimit.of(limit), TaskContext.EarlierStep::form);
     }
 

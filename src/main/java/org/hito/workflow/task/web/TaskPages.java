@@ -111,7 +111,9 @@ class TaskPages {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             return edited(model, taskPage.show(id), handed, typed, invalid.fieldErrors(), locale);
         } catch (ProblemException refused) {
-            if (!(refused instanceof ModelFailure) && refused.status() != HttpStatus.UNSUPPORTED_MEDIA_TYPE && refused.status() != HttpStatus.BAD_REQUEST) {
+            if (!(refused instanceof ModelFailure)
+                    && refused.status() != HttpStatus.UNSUPPORTED_MEDIA_TYPE
+                    && refused.status() != HttpStatus.BAD_REQUEST) {
                 throw refused;
             }
             response.setStatus(refused.status().value());
