@@ -24,7 +24,7 @@ public final class ChangedProcess {
         files.put(file, new String(ShippedModels.files().get(file), UTF_8));
     }
 
-    /** Adds a user task after an element with one outgoing flow. Its form has the same id, and one required field, {@code opinion}. */
+    /** Adds a user task on the first flow that leaves an element. Its form has the same id, and one required field, {@code opinion}. */
     public ChangedProcess step(String after, String id, String attributes) {
         files.put(
                 "forms/" + folder + "/" + id + ".form",

@@ -184,8 +184,9 @@ class ReleaseVoteIT extends ReleaseTestBase {
     void pastResultsFollowTheReadRuleOfTheirAuditEntries() {
         String foreign = checkedInitiative(community
                 .council(BodyKind.PROMOTER_COUNCIL, "Otro consejo", 3, CouncilRule.SIMPLE)
-                .body());
-        String own = checkedInitiative(council);
+                .body(), true);
+ String own = checkedInitiative(council, true);
+ String unsubmitted = checkedInitiative(council, false);
         release = draft(Map.of(TABLE, shipped(TABLE).replace("&gt;= 3", "&gt;= 0")));
         submit();
 
@@ -195,13 +196,16 @@ class ReleaseVoteIT extends ReleaseTestBase {
 
         assertThat(page(chair, release.path() + "/changes"))
                 .contains(own, "Verdict: Weak")
-                .doesNotContain(foreign);
+                .doesNotContain(foreign, unsubmitted);
         send(200, admin, release.path() + "/withdraw", GROUNDS);
     }
 
-    private String checkedInitiative(UUID decidingCouncil) {
+    private String checkedInitiative(UUID decidingCouncil, boolean submitted) {
         CreationScene.Stage stage = creation.before(decidingCouncil).registered();
         creation.workUntil(stage, "submit-milestone");
+        if (submitted) {
+            creation.work(stage);
+        }
         return stage.initiative().toString();
     }
 
