@@ -1,5 +1,6 @@
 package org.hito.firms.anchor.web;
 
+import org.hito.organisation.enrolment.Participation;
 import java.util.List;
 import java.util.UUID;
 import org.hito.command.Commands;
@@ -28,6 +29,7 @@ class AnchorPages {
     private final People people;
     private final Initiatives initiatives;
     private final Commands commands;
+    private final Participation participation;
 
     AnchorPages(
             AnchorFirms anchors,
@@ -35,13 +37,14 @@ class AnchorPages {
             InitiativeFrames frames,
             People people,
             Initiatives initiatives,
-            Commands commands) {
+            Commands commands, Participation participation) {
         this.anchors = anchors;
         this.draw = draw;
         this.frames = frames;
         this.people = people;
         this.initiatives = initiatives;
         this.commands = commands;
+        this.participation = participation;
     }
 
     @GetMapping("/initiatives/{id}/anchors")
@@ -51,7 +54,7 @@ class AnchorPages {
         model.addAttribute("all", all);
         model.addAttribute("map", draw.map(initiative, all));
         model.addAttribute("initiative", frames.of(initiative));
-        model.addAttribute("records", commands.permits(NameAnchor.class, initiatives.get(initiative)));
+        model.addAttribute("records", commands.permits(NameAnchor.class, initiatives.get(initiative)) && (!all.isEmpty() || participation.firms(initiative).size() > 1));
         ListExport.offer(model, "anchors", all)
                 .column("firm", it -> it.firm().name())
                 .column("firms", it -> it.firms())

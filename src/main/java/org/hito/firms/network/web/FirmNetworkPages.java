@@ -1,5 +1,6 @@
 package org.hito.firms.network.web;
 
+import org.hito.organisation.enrolment.Participation;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -28,18 +29,20 @@ class FirmNetworkPages {
     private final Documents documents;
     private final InitiativeAccess access;
     private final Commands commands;
+    private final Participation participation;
 
     FirmNetworkPages(
             FirmNetworks networks,
             InitiativeFrames frames,
             Documents documents,
             InitiativeAccess access,
-            Commands commands) {
+            Commands commands, Participation participation) {
         this.networks = networks;
         this.frames = frames;
         this.documents = documents;
         this.access = access;
         this.commands = commands;
+        this.participation = participation;
     }
 
     @GetMapping("/initiatives/{id}/networks")
@@ -48,7 +51,7 @@ class FirmNetworkPages {
         List<FirmNetwork> all = networks.of(initiative);
         model.addAttribute("all", all);
         model.addAttribute("initiative", frames.of(initiative));
-        model.addAttribute("records", commands.permits(FoundNetwork.class, access.visible(initiative)));
+        model.addAttribute("records", commands.permits(FoundNetwork.class, access.visible(initiative)) && (!all.isEmpty() || !participation.options(initiative).isEmpty()));
         ListExport.offer(model, "networks", all)
                 .column("name", it -> it.name())
                 .column("purpose", it -> it.purpose())
