@@ -125,7 +125,7 @@ class GuidedChangesIT extends ReleaseTestBase {
                 step(
                         "UserTask_DefineVision",
                         "name=Revisar costos",
-                        "who=@admin",
+                        "who=@" + as.view("professional").username(),
                         "dueDays=5",
                         "condition=costoTotal >=",
                         "limit=1000"),
@@ -133,7 +133,7 @@ class GuidedChangesIT extends ReleaseTestBase {
 
         assertThat(releases.problems(draft)).isEmpty();
         assertThat(text(PROCESS))
-                .contains("${costoTotal &gt;= 1000}", "camunda:dueDate=\"P5D\"", "camunda:assignee=\"admin\"");
+                .contains("${costoTotal &gt;= 1000}", "camunda:dueDate=\"P5D\"", "camunda:assignee=\"professional\"");
         assertThat(send(get("/preview", PROCESS).param("element", "UserTask_RevisarCostos"), 200))
                 .contains("Revisar costos", "Indique el costo.", "costoTotal2");
         assertThat(conditions.after(file(PROCESS), "UserTask_MapCluster"))
