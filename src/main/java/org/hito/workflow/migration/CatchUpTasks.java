@@ -37,7 +37,7 @@ import org.springframework.stereotype.Component;
 class CatchUpTasks {
 
     /** The process variable that lists the elements whose conditions wait for the answers of catch-up tasks. */
-    private static final String UNDECIDED = "hito.undecided";
+    private static final String UNDECIDED = "migration.undecided";
 
     record OpenTask(String id, String instance, String execution, String definition, String element) {}
 
