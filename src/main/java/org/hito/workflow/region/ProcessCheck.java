@@ -1,5 +1,7 @@
 package org.hito.workflow.region;
 
+import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
+import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.Set;
@@ -58,7 +60,8 @@ final class ProcessCheck {
         model.getModelElementsByType(ServiceTask.class).forEach(this::serviceTask);
         model.getModelElementsByType(CallActivity.class).forEach(this::call);
 
-        model.getModelElementsByType(FlowNode.class).forEach(this::way);
+        model.getModelElementsByType(ExclusiveGateway.class).forEach(this::gateway);
+model.getModelElementsByType(FlowNode.class).forEach(this::way);
         AssignmentCheck.check(file, model, faults);
         TimerCheck.check(file, model, words, faults);
         model.getModelElementsByType(Message.class).forEach(it -> {
@@ -123,6 +126,17 @@ final class ProcessCheck {
                         .anyMatch(it -> it.getAttributeValue("businessKey") != null);
         if (!keyed) {
             refuse(call, "business-key");
+        }
+    }
+
+    private void gateway(ExclusiveGateway gateway) {
+        if (gateway.getOutgoing().size() < 2) {
+            return;
+        }
+        for (SequenceFlow flow : gateway.getOutgoing()) {
+            if (flow.equals(gateway.getDefault()) != Graph.condition(flow).isEmpty()) {
+                refuse(flow, "gateway-flows");
+            }
         }
     }
 

@@ -90,6 +90,13 @@ class SimulationCheckTest {
     }
 
     @Test
+    void an_alternative_needs_a_condition_unless_it_is_the_default() {
+        phase.otherwise(phase.branch(afterQuestion(), "", ExclusiveGateway.class, ExclusiveGateway.class).get(0));
+
+        assertThat(keys(phase)).containsExactly("gateway-flows");
+    }
+
+    @Test
     void parallel_branches_need_a_join() {
         phase.branch(phase.after(STEP), "", ParallelGateway.class, ExclusiveGateway.class);
 
