@@ -1,7 +1,5 @@
 package org.hito.workflow.region;
 
-import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
-import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.Set;
@@ -12,9 +10,11 @@ import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
+import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.Message;
 import org.camunda.bpm.model.bpmn.instance.Process;
+import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
@@ -61,7 +61,7 @@ final class ProcessCheck {
         model.getModelElementsByType(CallActivity.class).forEach(this::call);
 
         model.getModelElementsByType(ExclusiveGateway.class).forEach(this::gateway);
-model.getModelElementsByType(FlowNode.class).forEach(this::way);
+        model.getModelElementsByType(FlowNode.class).forEach(this::way);
         AssignmentCheck.check(file, model, faults);
         TimerCheck.check(file, model, words, faults);
         model.getModelElementsByType(Message.class).forEach(it -> {

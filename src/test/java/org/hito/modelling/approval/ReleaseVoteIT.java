@@ -182,11 +182,13 @@ class ReleaseVoteIT extends ReleaseTestBase {
 
     @Test
     void pastResultsFollowTheReadRuleOfTheirAuditEntries() {
-        String foreign = checkedInitiative(community
-                .council(BodyKind.PROMOTER_COUNCIL, "Otro consejo", 3, CouncilRule.SIMPLE)
-                .body(), true);
- String own = checkedInitiative(council, true);
- String unsubmitted = checkedInitiative(council, false);
+        String foreign = checkedInitiative(
+                community
+                        .council(BodyKind.PROMOTER_COUNCIL, "Otro consejo", 3, CouncilRule.SIMPLE)
+                        .body(),
+                true);
+        String own = checkedInitiative(council, true);
+        String unsubmitted = checkedInitiative(council, false);
         release = draft(Map.of(TABLE, shipped(TABLE).replace("&gt;= 3", "&gt;= 0")));
         submit();
 

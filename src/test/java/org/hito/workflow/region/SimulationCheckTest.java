@@ -91,7 +91,8 @@ class SimulationCheckTest {
 
     @Test
     void an_alternative_needs_a_condition_unless_it_is_the_default() {
-        phase.otherwise(phase.branch(afterQuestion(), "", ExclusiveGateway.class, ExclusiveGateway.class).get(0));
+        phase.otherwise(phase.branch(afterQuestion(), "", ExclusiveGateway.class, ExclusiveGateway.class)
+                .get(0));
 
         assertThat(keys(phase)).containsExactly("gateway-flows");
     }

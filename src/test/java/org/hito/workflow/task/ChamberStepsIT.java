@@ -230,7 +230,11 @@ class ChamberStepsIT extends ReleaseTestBase {
     void stepsBetweenPhasesBelongToTheNextMilestone() {
         Stage stage = start(new ChangedProcess("creation/initiative-lifecycle")
                 .step("CallActivity_Mobilisation", REVIEW, assignee())
-                .step("Gateway_MobilisationResolution", "file-minutes", groups("director")).replace("targetRef=\"Task_file-minutes\"/>", "targetRef=\"Task_file-minutes\"><bpmn:conditionExpression>${resolution != 'RETURNED' and resolution != 'REJECTED'}" + "</bpmn:conditionExpression></bpmn:sequenceFlow>"));
+                .step("Gateway_MobilisationResolution", "file-minutes", groups("director"))
+                .replace(
+                        "targetRef=\"Task_file-minutes\"/>",
+                        "targetRef=\"Task_file-minutes\"><bpmn:conditionExpression>${resolution != 'RETURNED' and resolution != 'REJECTED'}"
+                                + "</bpmn:conditionExpression></bpmn:sequenceFlow>"));
         for (Vote vote : List.of(Vote.RETURN, Vote.APPROVE)) {
             creation.workUntilNothingWaits(stage);
             assertThat(creation.open(by(lawyer, stage)))

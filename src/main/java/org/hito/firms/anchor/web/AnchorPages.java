@@ -1,6 +1,5 @@
 package org.hito.firms.anchor.web;
 
-import org.hito.organisation.enrolment.Participation;
 import java.util.List;
 import java.util.UUID;
 import org.hito.command.Commands;
@@ -12,6 +11,7 @@ import org.hito.firms.anchor.NameAnchor;
 import org.hito.identity.People;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
+import org.hito.organisation.enrolment.Participation;
 import org.hito.platform.Ids;
 import org.hito.platform.web.ListExport;
 import org.springframework.stereotype.Controller;
@@ -37,7 +37,8 @@ class AnchorPages {
             InitiativeFrames frames,
             People people,
             Initiatives initiatives,
-            Commands commands, Participation participation) {
+            Commands commands,
+            Participation participation) {
         this.anchors = anchors;
         this.draw = draw;
         this.frames = frames;
@@ -54,7 +55,10 @@ class AnchorPages {
         model.addAttribute("all", all);
         model.addAttribute("map", draw.map(initiative, all));
         model.addAttribute("initiative", frames.of(initiative));
-        model.addAttribute("records", commands.permits(NameAnchor.class, initiatives.get(initiative)) && (!all.isEmpty() || participation.firms(initiative).size() > 1));
+        model.addAttribute(
+                "records",
+                commands.permits(NameAnchor.class, initiatives.get(initiative))
+                        && (!all.isEmpty() || participation.firms(initiative).size() > 1));
         ListExport.offer(model, "anchors", all)
                 .column("firm", it -> it.firm().name())
                 .column("firms", it -> it.firms())

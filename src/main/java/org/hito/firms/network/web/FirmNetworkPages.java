@@ -1,6 +1,5 @@
 package org.hito.firms.network.web;
 
-import org.hito.organisation.enrolment.Participation;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -13,6 +12,7 @@ import org.hito.firms.network.FirmNetworks;
 import org.hito.firms.network.FoundNetwork;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
+import org.hito.organisation.enrolment.Participation;
 import org.hito.platform.Ids;
 import org.hito.platform.web.ListExport;
 import org.springframework.stereotype.Controller;
@@ -36,7 +36,8 @@ class FirmNetworkPages {
             InitiativeFrames frames,
             Documents documents,
             InitiativeAccess access,
-            Commands commands, Participation participation) {
+            Commands commands,
+            Participation participation) {
         this.networks = networks;
         this.frames = frames;
         this.documents = documents;
@@ -51,7 +52,10 @@ class FirmNetworkPages {
         List<FirmNetwork> all = networks.of(initiative);
         model.addAttribute("all", all);
         model.addAttribute("initiative", frames.of(initiative));
-        model.addAttribute("records", commands.permits(FoundNetwork.class, access.visible(initiative)) && (!all.isEmpty() || !participation.options(initiative).isEmpty()));
+        model.addAttribute(
+                "records",
+                commands.permits(FoundNetwork.class, access.visible(initiative))
+                        && (!all.isEmpty() || !participation.options(initiative).isEmpty()));
         ListExport.offer(model, "networks", all)
                 .column("name", it -> it.name())
                 .column("purpose", it -> it.purpose())
