@@ -28,7 +28,8 @@ class MigrationRecords implements RecordDeclaration {
             .audited("previousDefinition", "source", it -> it.instance().definition())
             .audited("modelVersion", "version", InstanceMigrated::version)
             .audited("migratedAt", "at", InstanceMigrated::at)
-            .logged("name", InstanceMigrated::name);
+            .logged("name", InstanceMigrated::name)
+            .notSearchable("The history of its initiative lists it");
 
     static final RecordType<StepWaiver> WAIVER = RecordType.simple(
                     "step-waiver", "inbox_waiver", StepWaiver::initiative)
@@ -39,7 +40,8 @@ class MigrationRecords implements RecordDeclaration {
             .audited("element", "element", StepWaiver::element)
             .audited("name", "step", StepWaiver::step)
             .audited("grounds", "grounds", StepWaiver::grounds)
-            .audited("migratedAt", "at", StepWaiver::at);
+            .audited("migratedAt", "at", StepWaiver::at)
+            .notSearchable("The history of its initiative lists it");
 
     @Override
     public List<RecordType<?>> recordTypes() {

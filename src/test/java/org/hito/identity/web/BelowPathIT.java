@@ -83,8 +83,8 @@ class BelowPathIT {
     void scriptsPrefixEveryPathThatTheyName() throws IOException {
         Pattern bare = Pattern.compile("(?<!prefixed\\()[\"'`]/[a-z]+[/?][^\\n]*");
         List<Path> scripts;
-        try (Stream<Path> files = Files.list(Path.of("src/main/frontend/js"))) {
-            scripts = files.toList();
+        try (Stream<Path> files = Files.walk(Path.of("src/main/frontend/js"))) {
+            scripts = files.filter(Files::isRegularFile).toList();
         }
 
         assertThat(scripts).isNotEmpty().allSatisfy(script -> assertThat(Files.readString(script))
