@@ -5,6 +5,7 @@ import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseArchive;
 import org.hito.platform.NotFound;
+import org.hito.platform.web.ExpensiveExport;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -26,6 +27,7 @@ class ReleaseDownloads {
 
     @GetMapping({"/api/model-releases/{id}/files.zip", "/model-releases/{id}/files.zip"})
     @Operation(summary = "Download all files of a release, or only the chamber's own")
+    @ExpensiveExport
     ResponseEntity<byte[]> archive(@PathVariable String id, @RequestParam(defaultValue = "false") boolean own) {
         ModelRelease release = releases.visible(id);
         byte[] archive = ReleaseArchive.write(own ? releases.ownFiles(release.id()) : releases.allFiles(release.id()));
