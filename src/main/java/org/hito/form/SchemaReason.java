@@ -2,8 +2,8 @@ package org.hito.form;
 
 import java.util.List;
 import java.util.Locale;
+import org.hito.platform.MessageBundles;
 import org.springframework.context.MessageSourceResolvable;
-import org.springframework.context.support.ResourceBundleMessageSource;
 
 /** Why a form cannot be used, as a message of {@link #BUNDLE}. */
 public record SchemaReason(String key, List<Object> arguments) implements MessageSourceResolvable {
@@ -26,9 +26,6 @@ public record SchemaReason(String key, List<Object> arguments) implements Messag
 
     /** For logs and exceptions. */
     String english() {
-        ResourceBundleMessageSource messages = new ResourceBundleMessageSource();
-        messages.setBasename(BUNDLE);
-        messages.setDefaultEncoding("UTF-8");
-        return messages.getMessage(this, Locale.ENGLISH);
+        return MessageBundles.of(BUNDLE).getMessage(this, Locale.ENGLISH);
     }
 }

@@ -3,8 +3,8 @@ package org.hito.workflow.region;
 import java.util.List;
 import java.util.Locale;
 import org.hito.form.SchemaReason;
+import org.hito.platform.MessageBundles;
 import org.springframework.context.MessageSource;
-import org.springframework.context.support.ResourceBundleMessageSource;
 
 /**
  * A problem in one of a chamber's files.
@@ -24,7 +24,13 @@ public record ModelFault(String file, String element, Severity severity, String 
     }
 
     /** The check also runs on the command line, without an application context. */
-    private static final MessageSource MESSAGES = messages();
+    private static final MessageSource MESSAGES = MessageBundles.of(
+            SchemaReason.BUNDLE,
+            "i18n/model-check",
+            "i18n/model-check-logic",
+            "i18n/model-check-steps",
+            "i18n/model-check-method",
+            "i18n/model-check-files");
 
     public static ModelFault error(String file, String element, String key, Object... arguments) {
         return new ModelFault(file, element, Severity.ERROR, key, List.of(arguments));
@@ -62,19 +68,5 @@ public record ModelFault(String file, String element, Severity severity, String 
                 + (element.isEmpty() ? "" : ", " + element)
                 + (warning() ? ": warning: " : ": ")
                 + message(Locale.ENGLISH);
-    }
-
-    private static MessageSource messages() {
-        ResourceBundleMessageSource source = new ResourceBundleMessageSource();
-        source.setBasenames(
-                SchemaReason.BUNDLE,
-                "i18n/model-check",
-                "i18n/model-check-logic",
-                "i18n/model-check-steps",
-                "i18n/model-check-method",
-                "i18n/model-check-files");
-        source.setDefaultEncoding("UTF-8");
-        source.setFallbackToSystemLocale(false);
-        return source;
     }
 }
