@@ -1,23 +1,18 @@
 package org.hito.modelling.comparison;
 
-import java.io.IOException;
-import java.io.StringReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Properties;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.modelling.comparison.FileChanges.Change;
 import org.hito.modelling.comparison.FileChanges.Status;
 import org.hito.workflow.region.ModelFiles;
+import org.hito.workflow.region.TranslationFile;
 import tools.jackson.core.JacksonException;
 
 /** All files of a release, including the standard ones, with the wording in which they are described. */
@@ -75,19 +70,12 @@ record FileSet(Map<String, byte[]> files, Wording wording) {
     }
 
     private Outline translations(String file, byte[] content) {
-        Properties texts = new Properties();
-        try {
-            texts.load(new StringReader(new String(content, StandardCharsets.UTF_8)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
         List<Part> parts = new ArrayList<>();
-        for (String key : new TreeSet<>(texts.stringPropertyNames())) {
-            String text = texts.getProperty(key);
+        TranslationFile.parse(content).forEach((key, text) -> {
             Part part = new Part(key, wording.text("kind.translation"), wording.quote(text));
             part.put("translation", wording.label("text"), text, text);
             parts.add(part);
-        }
+        });
         return new Outline(wording.textOr("translations." + ModelFiles.id(file), file), parts, List.of());
     }
 

@@ -1,7 +1,5 @@
 package org.hito.modelling.comparison;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,20 +7,14 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import javax.xml.parsers.DocumentBuilder;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
+import org.hito.workflow.region.ModelDom;
 import org.springframework.util.xml.DomUtils;
 import org.w3c.dom.Element;
 import org.w3c.dom.NamedNodeMap;
 import org.w3c.dom.Node;
-import org.xml.sax.SAXException;
-import org.xml.sax.helpers.DefaultHandler;
 
 /** Reads BPMN and DMN as plain XML, so that a comparison also sees elements and attributes that Hito does not know. */
 final class ModelXml {
-
-    private static final int MAX_DEPTH = 100;
 
     private static final Pattern STANDARD =
             Pattern.compile("https?://www.omg.org/spec/(BPMN|DMN)/\\d+/(MODEL/?|dmn.xsd)");
@@ -37,16 +29,7 @@ final class ModelXml {
 
     /** @throws IllegalArgumentException if the content is not well-formed XML */
     static Element parse(byte[] content) {
-        try {
-            DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultNSInstance();
-            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
-            factory.setAttribute("jdk.xml.maxElementDepth", MAX_DEPTH);
-            DocumentBuilder builder = factory.newDocumentBuilder();
-            builder.setErrorHandler(new DefaultHandler());
-            return builder.parse(new ByteArrayInputStream(content)).getDocumentElement();
-        } catch (ParserConfigurationException | SAXException | IOException e) {
-            throw new IllegalArgumentException("Unreadable XML", e);
-        }
+        return ModelDom.parse(content).getDocumentElement();
     }
 
     /** A name that does not depend on the file's namespace prefixes. */

@@ -3,22 +3,18 @@ package org.hito.modelling.editor;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.StringReader;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.hito.form.FormSchema;
 import org.hito.form.FormTexts;
 import org.hito.platform.Sha256;
 import org.hito.workflow.region.EnglishOfRegion;
+import org.hito.workflow.region.TranslationFile;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.io.ClassPathResource;
@@ -95,7 +91,7 @@ class DraftTexts {
         texts.keySet().retainAll(spanish(file).keySet());
         texts.entrySet().removeIf(it -> it.getValue().equals(inherited.getOrDefault(it.getKey(), "")));
         after.putAll(texts);
-        return after.equals(before) ? file : file.withFile(bundleName(file), format(after));
+        return after.equals(before) ? file : file.withFile(bundleName(file), TranslationFile.format(after));
     }
 
     /** Hito's English applies to the texts whose Spanish is unchanged. */
@@ -104,7 +100,7 @@ class DraftTexts {
         if (file.isOwn() && file.shipped().exists()) {
             Map<String, String> original = spanish(file.shipped());
             Map<String, String> current = spanish(file);
-            texts.keySet().removeIf(key -> !Objects.equals(original.get(key), current.get(key)));
+            texts.keySet().removeIf(key -> !EnglishOfRegion.isStandard(key, current.get(key), original));
         }
         return texts;
     }
@@ -138,31 +134,11 @@ class DraftTexts {
     }
 
     private static Map<String, String> parse(byte[] content) {
-        Properties properties = new Properties();
         try {
-            properties.load(new StringReader(new String(content, UTF_8)));
-        } catch (IOException | IllegalArgumentException malformed) {
+            return TranslationFile.parse(content);
+        } catch (IllegalArgumentException malformed) {
             throw new UnreadableFile();
         }
-        return properties.stringPropertyNames().stream().collect(Collectors.toMap(it -> it, properties::getProperty));
-    }
-
-    /** Sorted and without a timestamp, so that the same texts give the same hash. */
-    private static byte[] format(Map<String, String> texts) {
-        Properties properties = new Properties();
-        properties.putAll(texts);
-        StringWriter out = new StringWriter();
-        try {
-            properties.store(out, null);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return out.toString()
-                .lines()
-                .skip(1)
-                .sorted()
-                .collect(Collectors.joining("\n", "", "\n"))
-                .getBytes(UTF_8);
     }
 
     private static boolean readsEnglish() {

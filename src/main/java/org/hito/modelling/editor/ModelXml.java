@@ -1,47 +1,32 @@
 package org.hito.modelling.editor;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
-import javax.xml.parsers.DocumentBuilder;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.transform.OutputKeys;
 import javax.xml.transform.Transformer;
 import javax.xml.transform.TransformerException;
 import javax.xml.transform.TransformerFactory;
 import javax.xml.transform.dom.DOMSource;
 import javax.xml.transform.stream.StreamResult;
+import org.hito.workflow.region.ModelDom;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
-import org.xml.sax.SAXException;
-import org.xml.sax.helpers.DefaultHandler;
 
 /** A BPMN or DMN file as a DOM. Elements are found by their local names, because files use different prefixes. */
 final class ModelXml {
 
     static final String CAMUNDA = "http://camunda.org/schema/1.0/bpmn";
 
-    private static final String MAX_DEPTH = "100";
-
     private final Document document;
 
     ModelXml(byte[] content) {
         try {
-            DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultNSInstance();
-            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
-            factory.setAttribute("jdk.xml.maxElementDepth", MAX_DEPTH);
-            DocumentBuilder builder = factory.newDocumentBuilder();
-            builder.setErrorHandler(new DefaultHandler());
-            document = builder.parse(new ByteArrayInputStream(content));
-        } catch (SAXException | IOException malformed) {
+            document = ModelDom.parse(content);
+        } catch (IllegalArgumentException malformed) {
             throw new UnreadableFile();
-        } catch (ParserConfigurationException e) {
-            throw new IllegalStateException(e);
         }
     }
 

@@ -1,20 +1,15 @@
 package org.hito.modelling.release;
 
-import java.io.IOException;
-import java.io.StringReader;
-import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.hito.workflow.region.ModelFault;
 import org.hito.workflow.region.RegionFolder;
+import org.hito.workflow.region.TranslationFile;
 
 /**
  * Combines a draft with a release that was activated after the draft was started. Models and forms are merged file by file,
@@ -53,25 +48,15 @@ record ReleaseMerge(Map<String, byte[]> base, Map<String, byte[]> draft, Map<Str
     /** Empty if one of the files is malformed. */
     private Optional<byte[]> mergedTexts(String name) {
         try {
-            Properties merged = new Properties();
-            merged.putAll(apply(texts(base, name), texts(draft, name), texts(active, name)));
-            StringWriter written = new StringWriter();
-            merged.store(written, null);
-            String lines = written.toString()
-                    .lines()
-                    .filter(it -> !it.startsWith("#"))
-                    .sorted()
-                    .collect(Collectors.joining("\n", "", "\n"));
-            return Optional.of(lines.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException | IllegalArgumentException malformed) {
+            return Optional.of(
+                    TranslationFile.format(apply(texts(base, name), texts(draft, name), texts(active, name))));
+        } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
     }
 
-    private static Properties texts(Map<String, byte[]> files, String name) throws IOException {
-        Properties texts = new Properties();
-        texts.load(new StringReader(new String(files.getOrDefault(name, new byte[0]), StandardCharsets.UTF_8)));
-        return texts;
+    private static Map<String, String> texts(Map<String, byte[]> files, String name) {
+        return TranslationFile.parse(files.getOrDefault(name, new byte[0]));
     }
 
     /** A copy of the target with the changes from before to after. */

@@ -1,19 +1,15 @@
 package org.hito.workflow.region;
 
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Properties;
 import java.util.SortedMap;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.instance.BaseElement;
 import org.camunda.bpm.model.bpmn.instance.Documentation;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -40,12 +36,17 @@ public final class EnglishOfRegion {
         Map<String, String> before = new EnglishOfRegion(standard).spanish;
         Map<String, String> texts = new HashMap<>();
         new EnglishOfRegion(region).spanish.forEach((key, text) -> {
-            if (!Objects.equals(text, before.get(key)) && !ReleasedTexts.contains(key, text)) {
+            if (!isStandard(key, text, before)) {
                 texts.put(key, "");
             }
         });
         texts.putAll(given(region));
         return texts;
+    }
+
+    /** Whether Hito ships or has released this Spanish text, so that its own English applies. */
+    public static boolean isStandard(String key, @Nullable String text, Map<String, String> shipped) {
+        return Objects.equals(text, shipped.get(key)) || (text != null && ReleasedTexts.contains(key, text));
     }
 
     /** The Spanish texts of models and forms, by key. */
@@ -56,14 +57,7 @@ public final class EnglishOfRegion {
     static Map<String, String> given(SortedMap<String, byte[]> region) {
         Map<String, String> given = new HashMap<>();
         for (String file : RegionFolder.ENGLISH) {
-            Properties texts = new Properties();
-            byte[] content = region.getOrDefault(file, new byte[0]);
-            try {
-                texts.load(new InputStreamReader(new ByteArrayInputStream(content), StandardCharsets.UTF_8));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-            texts.stringPropertyNames().forEach(it -> given.put(it, texts.getProperty(it)));
+            given.putAll(TranslationFile.parse(region.getOrDefault(file, new byte[0])));
         }
         return given;
     }
