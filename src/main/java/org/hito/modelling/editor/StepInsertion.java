@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.xml.XMLConstants;
+import org.hito.workflow.region.WaitRules;
 import org.jspecify.annotations.Nullable;
 import org.w3c.dom.Element;
 
@@ -45,6 +46,7 @@ final class StepInsertion {
                 .filter(it -> model.where("sequenceFlow", "sourceRef", ModelXml.id(it))
                                 .size()
                         == 1)
+                .filter(it -> WaitRules.allowsStepAfter(it.getAttributeNS(ModelXml.CAMUNDA, "formRef")))
                 .toList();
     }
 

@@ -6,12 +6,19 @@ import org.camunda.bpm.model.bpmn.instance.SubProcess;
 import org.hito.workflow.region.Marking.Result;
 
 /** Where a model must not add a task, a timer or an external task, because Hito's records and the process would disagree meanwhile. */
-final class WaitRules {
+public final class WaitRules {
 
     /** These open a matter that the next step takes to a council. */
     private static final Set<String> SUBMISSIONS = Set.of("${submitPlanDelegate}", "report-year");
 
+    private static final String CLOSING = "close-in-order";
+
     private WaitRules() {}
+
+    /** Whether another step may directly follow the standard task that has this form. */
+    public static boolean allowsStepAfter(String form) {
+        return !SUBMISSIONS.contains(form) && !form.equals(CLOSING);
+    }
 
     /** The key of the message that forbids waiting after this result of a standard step, if any. */
     static Optional<String> objection(String process, FlowIndex index, Result last) {
@@ -32,8 +39,7 @@ final class WaitRules {
                 || is(last, "decider", "ADVISED")) {
             return Optional.of("wait-after-submission");
         }
-        boolean ended =
-                step.equals("close-in-order") || process.equals(MethodCheck.LIFE) && is(last, "resolution", "REJECTED");
+        boolean ended = step.equals(CLOSING) || process.equals(MethodCheck.LIFE) && is(last, "resolution", "REJECTED");
         boolean heldOrWithdrawn = index.node(last.step()).element().getParentElement() instanceof SubProcess parent
                 && parent.triggeredByEvent();
         return Optional.of("wait-after-end").filter(it -> ended || heldOrWithdrawn);

@@ -47,6 +47,14 @@ class StepInsertionTest {
     }
 
     @Test
+    void noStepIsOfferedBetweenASubmissionAndItsVoteOrAfterTheClosing() {
+        assertThat(processes().flatMap(it -> StepInsertion.predecessors(model(it)).stream()))
+                .extracting(it -> it.getAttributeNS(ModelXml.CAMUNDA, "formRef"))
+                .contains("map-cluster")
+                .doesNotContain("report-year", "close-in-order");
+    }
+
+    @Test
     void aSecondStepOfAGroupSharesItsLaneAndGetsItsOwnId() {
         ModelXml model = model("bpmn/creation/phase-strategy.bpmn");
 
