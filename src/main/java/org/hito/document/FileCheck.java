@@ -18,6 +18,11 @@ import java.util.stream.Stream;
 import org.apache.tika.Tika;
 import org.hito.platform.BadInput;
 import org.hito.platform.Sha256;
+import org.hito.platform.file.OfficePackage;
+import org.hito.platform.file.OldOffice;
+import org.hito.platform.file.TextLetters;
+import org.hito.platform.file.TextScan;
+import org.hito.platform.file.WrongFileType;
 import org.springframework.core.io.InputStreamSource;
 import org.springframework.stereotype.Component;
 

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.hito.platform.file.OfficePackage;
 import org.jspecify.annotations.Nullable;
 
 /** Kinds of file that may be evidence, by extension; what a file is, its content must show. */

@@ -2,7 +2,8 @@
  * Stores uploaded evidence files and checks who may read them. It also reads spreadsheets for imports.
  */
 @ApplicationModule(
-        allowedDependencies = {"audit", "audit :: *", "command", "identity", "identity :: *", "initiative", "platform"})
+        allowedDependencies = {"audit", "audit :: *", "command", "identity", "identity :: *", "initiative", "platform",
+            "spreadsheet :: *"})
 @Tables(owned = {"document"})
 @NullMarked
 package org.hito.document;

@@ -15,6 +15,7 @@
             "identity :: *",
             "initiative",
             "platform",
+            "spreadsheet :: *",
             "workflow",
             "workflow :: *"
         })

@@ -19,6 +19,7 @@
             "organisation",
             "organisation :: *",
             "platform",
+            "spreadsheet :: *",
             "workflow",
             "workflow :: *"
         })

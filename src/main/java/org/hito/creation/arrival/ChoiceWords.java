@@ -6,11 +6,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.document.sheet.Sheet;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.platform.PlainName;
+import org.hito.spreadsheet.table.Sheet;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 

@@ -12,15 +12,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.creation.arrival.ReadSheets.Fault;
-import org.hito.document.sheet.CellError;
-import org.hito.document.sheet.NamedSheet;
-import org.hito.document.sheet.Sheet;
-import org.hito.document.sheet.SheetReader;
 import org.hito.form.FieldError;
 import org.hito.form.FormBody;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
 import org.hito.platform.BadInput;
+import org.hito.spreadsheet.file.SheetReader;
+import org.hito.spreadsheet.table.CellError;
+import org.hito.spreadsheet.table.Sheet;
 import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.FormTextSource;
 import org.hito.workflow.task.TaskForms;
@@ -75,15 +74,15 @@ public class ReadArrivalSheets {
         TaskForms.Handed handed = forms.form(BringInInitiativeStart.class, null);
         List<SheetPart> parts = SheetPart.of(handed.schema(), text("creation.arrival.sheet"), languages(handed));
         MultiValueMap<String, String> typed = new LinkedMultiValueMap<>();
-        Map<SheetPart, NamedSheet> sheets = new LinkedHashMap<>();
+        Map<SheetPart, Sheet> sheets = new LinkedHashMap<>();
         List<Fault> faults = new ArrayList<>();
         List<String> unused = new ArrayList<>();
         for (Brought file : files) {
-            for (NamedSheet it : reader.all(file.name(), file.content(), row -> most(parts, row))) {
+            for (Sheet it : reader.open(file.name(), file.content()).sheets(row -> most(parts, row))) {
                 if (explains(it.name())) {
                     continue;
                 }
-                SheetPart part = SheetPart.meant(parts, it.sheet().header()).orElse(null);
+                SheetPart part = SheetPart.meant(parts, it.header()).orElse(null);
                 if (part == null) {
                     unused.add(it.name());
                 } else if (sheets.containsKey(part)) {
@@ -97,7 +96,7 @@ public class ReadArrivalSheets {
             throw new BadInput("problem.arrival-sheet-unknown");
         }
         boolean tried = sheets.values().stream()
-                .flatMap(it -> it.sheet().lines().stream())
+                .flatMap(it -> it.lines().stream())
                 .anyMatch(it -> example.isTried(it.cells()));
         Map<String, Origin> origins = new HashMap<>();
         sheets.forEach((part, sheet) -> origins.put(part.list(), take(part, sheet, tried, typed, faults, unused)));
@@ -136,12 +135,12 @@ public class ReadArrivalSheets {
 
     private Origin take(
             SheetPart part,
-            NamedSheet from,
+            Sheet from,
             boolean tried,
             MultiValueMap<String, String> typed,
             List<Fault> faults,
             List<String> unused) {
-        Sheet sheet = from.sheet();
+        Sheet sheet = from;
         Map<String, Integer> columns = part.columns(sheet.header());
         Map<String, String> headings = new HashMap<>();
         columns.forEach(

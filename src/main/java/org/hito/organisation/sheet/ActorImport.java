@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.document.sheet.LeftOut;
 import org.hito.organisation.register.ActorKind;
+import org.hito.spreadsheet.table.LeftOut;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,8 +5,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.hito.document.sheet.Sheet;
 import org.hito.organisation.register.ActorKind;
+import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 
 /**

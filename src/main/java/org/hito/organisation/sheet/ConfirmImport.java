@@ -10,12 +10,12 @@ import org.hito.audit.TrailEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
-import org.hito.document.sheet.Sheet;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.RegisterBatch;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionTemplate;
 

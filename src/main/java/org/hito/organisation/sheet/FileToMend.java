@@ -9,9 +9,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
-import org.hito.document.sheet.Sheet;
 import org.hito.form.FieldError;
 import org.hito.platform.StateMoved;
+import org.hito.spreadsheet.table.Sheet;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 

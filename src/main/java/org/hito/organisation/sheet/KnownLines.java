@@ -7,10 +7,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hito.document.sheet.Sheet;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.RegisterBatch;
 import org.hito.platform.PlainName;
+import org.hito.spreadsheet.table.Sheet;
 import org.springframework.stereotype.Component;
 
 /** Which lines say of an organisation what the register says already, in the words in which it is exported. */

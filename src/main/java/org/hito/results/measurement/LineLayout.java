@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.hito.document.sheet.Sheet;
 import org.hito.form.typed.TypedDay;
+import org.hito.spreadsheet.table.Sheet;
 
 /**
  * Which column of a sheet tells what. Where the heading of a column says nothing its cells do; a column that is headed by the name of

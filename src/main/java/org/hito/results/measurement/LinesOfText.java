@@ -7,10 +7,10 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.document.sheet.LeftOut;
-import org.hito.document.sheet.Sheet;
-import org.hito.document.sheet.SheetReader;
 import org.hito.form.typed.TypedDay;
+import org.hito.spreadsheet.file.SheetReader;
+import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.table.Sheet;
 import org.springframework.stereotype.Component;
 
 /**

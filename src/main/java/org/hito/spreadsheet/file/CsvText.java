@@ -1,9 +1,9 @@
-package org.hito.document.sheet;
+package org.hito.spreadsheet.file;
 
 import java.nio.charset.Charset;
 import java.util.List;
-import org.hito.document.TextLetters;
 import org.hito.platform.BadInput;
+import org.hito.platform.file.TextLetters;
 
 /**
  * The text of a file that does not say how its letters are written. UTF-8 and UTF-16 show by themselves; of what Windows, DOS and

@@ -1,4 +1,4 @@
-package org.hito.document.sheet;
+package org.hito.spreadsheet.file;
 
 import java.io.IOException;
 import java.io.StringReader;
@@ -8,15 +8,17 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
-import org.hito.document.WrongFileType;
+import org.hito.platform.file.WrongFileType;
 import org.hito.platform.web.Csv;
+import org.hito.spreadsheet.table.Grid;
+import org.hito.spreadsheet.table.Sheet;
 
 /** Text with separated values as spreadsheets of this country and others write it: with semicolons, commas or tabs. */
 final class CsvSheet {
 
     private CsvSheet() {}
 
-    static Sheet read(String name, byte[] content, ToIntFunction<List<String>> known) {
+    static Grid read(String name, byte[] content) {
         String text = CsvText.of(content);
         if (text.indexOf('\0') >= 0) {
             throw new WrongFileType(SheetReader.BROKEN, name);
@@ -34,7 +36,7 @@ final class CsvSheet {
                             .map(it -> new Sheet.Line(
                                     (int) it.getRecordNumber(),
                                     Stream.of(it.values()).map(Csv::value).toList())),
-                    known);
+                    name);
         } catch (IOException | UncheckedIOException broken) {
             throw new WrongFileType(SheetReader.BROKEN, name);
         }

@@ -1,9 +1,11 @@
-package org.hito.document.sheet;
+package org.hito.document;
 
 import java.util.List;
 import java.util.function.ToIntFunction;
 import org.hito.document.UploadDocument;
 import org.hito.identity.PeopleSheets;
+import org.hito.spreadsheet.file.SheetReader;
+import org.hito.spreadsheet.table.Sheet;
 import org.springframework.stereotype.Component;
 
 /** Lists of people who are to be invited, read like any other sheet. */

@@ -1,4 +1,4 @@
-package org.hito.document;
+package org.hito.platform.file;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -33,7 +33,7 @@ public final class TextLetters {
      *
      * @param length of the whole file, in bytes
      */
-    static CharsetDecoder decoder(byte[] head, long length) {
+    public static CharsetDecoder decoder(byte[] head, long length) {
         if (head.length >= 2) {
             Charset utf16 = MARKS.get((head[0] & 0xff) << 8 | head[1] & 0xff);
             if (utf16 == null && length % 2 == 0 && (head[0] == 0) != (head[1] == 0)) {
@@ -47,7 +47,7 @@ public final class TextLetters {
     }
 
     /** Removes a leading byte order mark. */
-    static String withoutMark(String text) {
+    public static String withoutMark(String text) {
         return text.startsWith("\ufeff") ? text.substring(1) : text;
     }
 }

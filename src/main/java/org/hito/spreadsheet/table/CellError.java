@@ -1,4 +1,4 @@
-package org.hito.document.sheet;
+package org.hito.spreadsheet.table;
 
 import java.util.regex.Pattern;
 

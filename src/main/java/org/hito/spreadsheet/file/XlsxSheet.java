@@ -1,4 +1,4 @@
-package org.hito.document.sheet;
+package org.hito.spreadsheet.file;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -17,8 +17,11 @@ import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.ReadingOptions;
 import org.dhatim.fastexcel.reader.Row;
 import org.dhatim.fastexcel.reader.SheetVisibility;
-import org.hito.document.OfficePackage;
-import org.hito.document.WrongFileType;
+import org.hito.platform.file.OfficePackage;
+import org.hito.platform.file.WrongFileType;
+import org.hito.spreadsheet.table.CellError;
+import org.hito.spreadsheet.table.Grid;
+import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ByteArrayResource;
 
@@ -46,45 +49,14 @@ final class XlsxSheet {
         T of(List<org.dhatim.fastexcel.reader.Sheet> visible) throws IOException;
     }
 
-    static Sheet read(String name, byte[] content, ToIntFunction<List<String>> known) {
+    static List<Grid> all(String name, byte[] content) {
         return visible(name, content, sheets -> {
-            var chosen = sheets.get(0);
-            int most = 0;
-            List<String> others = new ArrayList<>();
+            List<Grid> all = new ArrayList<>();
             for (var sheet : sheets) {
-                int says = says(sheet, known);
-                if (says > most) {
-                    chosen = sheet;
-                    most = says;
-                }
-            }
-            for (var sheet : sheets) {
-                if (sheet != chosen && says(sheet, row -> 1) > 0) {
-                    others.add(sheet.getName());
-                }
-            }
-            return lines(chosen, known).beside(others);
-        });
-    }
-
-    /** Each visible sheet that is not empty. */
-    static List<NamedSheet> all(String name, byte[] content, ToIntFunction<List<String>> known) {
-        return visible(name, content, sheets -> {
-            List<NamedSheet> all = new ArrayList<>();
-            for (var sheet : sheets) {
-                if (says(sheet, row -> 1) > 0) {
-                    all.add(new NamedSheet(sheet.getName(), lines(sheet, known)));
-                }
+                all.add(SheetReader.sheet(sheet.read().stream().map(XlsxSheet::line), sheet.getName()));
             }
             return all;
         });
-    }
-
-    private static Sheet lines(org.dhatim.fastexcel.reader.Sheet sheet, ToIntFunction<List<String>> known)
-            throws IOException {
-        try (Stream<Row> rows = sheet.openStream()) {
-            return SheetReader.sheet(rows.map(XlsxSheet::line), known);
-        }
     }
 
     private static <T> T visible(String name, byte[] content, Reading<T> reading) {

@@ -1,4 +1,4 @@
-package org.hito.document;
+package org.hito.platform.file;
 
 import org.hito.platform.ProblemException;
 import org.springframework.http.HttpStatus;

@@ -1,4 +1,4 @@
-package org.hito.document;
+package org.hito.platform.file;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -6,9 +6,9 @@ import java.util.List;
 import org.springframework.core.io.InputStreamSource;
 
 /** Files of Office before 2007; a newer one with a password is wrapped in one of them. */
-final class OldOffice {
+public final class OldOffice {
 
-    static final String REFUSED = "problem.file-old-office";
+    public static final String REFUSED = "problem.file-old-office";
 
     private static final byte[] START = {
         (byte) 0xd0, (byte) 0xcf, 0x11, (byte) 0xe0, (byte) 0xa1, (byte) 0xb1, 0x1a, (byte) 0xe1
@@ -19,7 +19,7 @@ final class OldOffice {
     private OldOffice() {}
 
     /** The message key of the reason to reject a file that is no ZIP archive. */
-    static String reason(InputStreamSource content) throws IOException {
+    public static String reason(InputStreamSource content) throws IOException {
         TextScan bytes = TextScan.ofBytes(content, List.of(LOCKED), List.of());
         if (!bytes.head().startsWith(new String(START, StandardCharsets.ISO_8859_1))) {
             return OfficePackage.OTHER;

@@ -1,4 +1,4 @@
-package org.hito.document;
+package org.hito.platform.file;
 
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -12,15 +12,15 @@ import java.util.Set;
 import org.springframework.core.io.InputStreamSource;
 
 /** Reads a file once, in chunks, and keeps only its beginning, its end and which of some markers it contains. */
-final class TextScan {
+public final class TextScan {
 
     /** As much as Tika reads to detect a type. */
     private static final int HEAD = 64 << 10;
 
     /** Also the overlap between chunks, so no marker may be longer. */
-    static final int TAIL = 1024;
+    public static final int TAIL = 1024;
 
-    static final int CHUNK = 32 << 10;
+    public static final int CHUNK = 32 << 10;
 
     private final Set<String> found = new HashSet<>();
     private final StringBuilder head = new StringBuilder();
@@ -31,12 +31,12 @@ final class TextScan {
     private TextScan() {}
 
     /** Reads each byte as one character. */
-    static TextScan ofBytes(InputStreamSource content, List<String> exact, List<String> anyCase) throws IOException {
+    public static TextScan ofBytes(InputStreamSource content, List<String> exact, List<String> anyCase) throws IOException {
         return of(content, StandardCharsets.ISO_8859_1.newDecoder(), exact, anyCase);
     }
 
     /** @param anyCase markers in lower case that are found in any case */
-    static TextScan of(InputStreamSource content, CharsetDecoder decoder, List<String> exact, List<String> anyCase)
+    public static TextScan of(InputStreamSource content, CharsetDecoder decoder, List<String> exact, List<String> anyCase)
             throws IOException {
         TextScan scan = new TextScan();
         try (Reader reader = new InputStreamReader(content.getInputStream(), decoder)) {
@@ -60,25 +60,25 @@ final class TextScan {
         tail = text.substring(Math.max(0, text.length() - TAIL));
     }
 
-    boolean contains(String marker) {
+    public boolean contains(String marker) {
         return found.contains(marker);
     }
 
-    String head() {
+    public String head() {
         return head.toString();
     }
 
-    String tail() {
+    public String tail() {
         return tail;
     }
 
     /** In characters. */
-    long length() {
+    public long length() {
         return length;
     }
 
     /** Whether there is a control character other than white space. */
-    boolean hasControlCharacter() {
+    public boolean hasControlCharacter() {
         return control;
     }
 }

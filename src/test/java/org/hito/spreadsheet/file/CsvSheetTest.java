@@ -1,4 +1,4 @@
-package org.hito.document.sheet;
+package org.hito.spreadsheet.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,9 +7,10 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.hito.document.WrongFileType;
 import org.hito.platform.TooLarge;
+import org.hito.platform.file.WrongFileType;
 import org.hito.platform.web.Csv;
+import org.hito.spreadsheet.table.Sheet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

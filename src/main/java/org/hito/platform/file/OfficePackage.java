@@ -1,4 +1,4 @@
-package org.hito.document;
+package org.hito.platform.file;
 
 import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.READ;
@@ -25,15 +25,15 @@ import org.springframework.core.io.InputStreamSource;
 /** Looks into an office file before anybody opens it, by its directory, as those who open it do. */
 public final class OfficePackage {
 
-    static final String MACROS = "problem.file-macros";
-    static final String OTHER = "problem.file-content";
-    static final String LOCKED = "problem.file-locked";
+    public static final String MACROS = "problem.file-macros";
+    public static final String OTHER = "problem.file-content";
+    public static final String LOCKED = "problem.file-locked";
 
     /** The part that makes a package a workbook. */
     public static final String WORKBOOK = "xl/workbook.xml";
 
     /** The part of each OpenDocument file, and of no other. */
-    static final String OPEN_DOCUMENT = "content.xml";
+    public static final String OPEN_DOCUMENT = "content.xml";
 
     private static final int MAX_ENTRIES = 5_000;
     private static final byte[] START = "PK\u0003\u0004".getBytes(StandardCharsets.ISO_8859_1);

@@ -1,0 +1,45 @@
+package org.hito.spreadsheet.table;
+
+/**
+ * A part of a file that was not read, or that was read in a way the user should know about.
+ *
+ * @param line the row number, counted from 1; 0 for a sheet or a column
+ * @param words the first text of the row, the heading of the column or the name of the sheet
+ */
+public record LeftOut(Kind kind, int line, String words) {
+
+    private static final int LONGEST = 80;
+
+    public enum Kind {
+        /** A row above the headings. */
+        TITLE,
+        TOTAL,
+        SHEET,
+        FOOTNOTE,
+        REPEATED_HEADING,
+        HIDDEN_SHEET,
+        /** Hidden, but read. */
+        HIDDEN_ROW,
+        /** Hidden, but read. */
+        HIDDEN_COLUMN,
+        /** A row whose double-encoded accents were repaired. */
+        REPAIRED,
+        /** A row with a formula that has no saved result. The cell is read as an error. */
+        UNCALCULATED,
+        /** The first row with a number that is shown in thousands or millions. The full number is read. */
+        SCALED
+    }
+
+    public LeftOut {
+        words = words.length() > LONGEST ? words.substring(0, LONGEST) : words;
+    }
+
+    public static LeftOut line(Kind kind, Sheet.Line line) {
+        return new LeftOut(kind, line.number(), line.words());
+    }
+
+    /** The key of the message that describes this. Its arguments are the words and the line. */
+    public String messageKey() {
+        return "sheet.left." + kind;
+    }
+}

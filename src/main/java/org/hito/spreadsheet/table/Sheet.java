@@ -1,0 +1,189 @@
+package org.hito.spreadsheet.table;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hito.platform.BadInput;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The table in a sheet.
+ *
+ * @param header one heading for each column, joined from the heading rows; empty for a column that has none
+ * @param headingRows from the top, with each group heading filled in across its columns
+ * @param lines the data rows that are not empty
+ */
+public record Sheet(String name, List<String> header, List<Line> headingRows, List<Line> lines, List<LeftOut> left) {
+
+    public static final int MAX_LINES = 50_000;
+
+    /** How many rows are searched for the headings. */
+    public static final int MOST_TITLES = 30;
+
+    /** A row. Its cells share one string, because an object for each cell would take several times the memory. */
+    public static final class Line {
+
+        private static final Cell.Type[] TYPES = Cell.Type.values();
+
+        private final int number;
+        private final String texts;
+        private final int[] ends;
+        /** Twice the ordinal of each cell's type, plus one for a copy. */
+        private final byte[] types;
+
+        public Line(int number, List<String> cells) {
+            this(number, cells.stream().map(Cell::of).toArray(Cell[]::new));
+        }
+
+        private Line(int number, Cell[] cells) {
+            this.number = number;
+            ends = new int[cells.length];
+            types = new byte[cells.length];
+            StringBuilder joined = new StringBuilder();
+            for (int i = 0; i < cells.length; i++) {
+                ends[i] = joined.append(cells[i].text()).length();
+                types[i] = (byte) (cells[i].type().ordinal() * 2 + (cells[i].copy() ? 1 : 0));
+            }
+            texts = joined.toString();
+        }
+
+        public static Line of(int number, List<Cell> cells) {
+            return new Line(number, cells.toArray(Cell[]::new));
+        }
+
+        /** The row number that a spreadsheet program shows, counted from 1. */
+        public int number() {
+            return number;
+        }
+
+        public int width() {
+            return ends.length;
+        }
+
+        /** The text of a cell; empty beyond the end of the row. */
+        public String cell(int column) {
+            return column < width() ? texts.substring(column == 0 ? 0 : ends[column - 1], ends[column]) : "";
+        }
+
+        public Cell typed(int column) {
+            return column < width()
+                    ? new Cell(cell(column), TYPES[types[column] / 2], types[column] % 2 == 1)
+                    : Cell.EMPTY;
+        }
+
+        public List<String> cells() {
+            return typedCells().map(Cell::text).toList();
+        }
+
+        public Stream<Cell> typedCells() {
+            return IntStream.range(0, width()).mapToObj(this::typed);
+        }
+
+        /** This row with its error cells emptied. */
+        public Line withoutErrors() {
+            return of(number, typedCells().map(it -> CellError.is(it.text()) ? Cell.EMPTY : it).toList());
+        }
+
+        public boolean blank() {
+            return texts.isEmpty();
+        }
+
+        /** The number of values. A merged range counts once. */
+        long filled() {
+            return typedCells().filter(it -> !it.blank() && !it.copy()).count();
+        }
+
+        /** The first text in the row. */
+        public String words() {
+            return typedCells().filter(it -> !it.blank()).findFirst().orElse(Cell.EMPTY).text();
+        }
+
+        /** The first text without its digits. */
+        public String label() {
+            return words().replaceAll("\\d", " ");
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Line line
+                    && number == line.number
+                    && texts.equals(line.texts)
+                    && Arrays.equals(ends, line.ends)
+                    && Arrays.equals(types, line.types);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * number + texts.hashCode();
+        }
+
+        @Override
+        public String toString() {
+            return number + ": " + cells();
+        }
+    }
+
+    /** Finds the table in rows that come from no file. */
+    public static Sheet of(List<Line> rows, ToIntFunction<List<String>> known) {
+        return of(new Grid("", false, rows, List.of(), List.of()), known, null);
+    }
+
+    /** Finds the table in one sheet. {@link Workbook#sheet} describes the parameters. */
+    public static Sheet of(Grid grid, ToIntFunction<List<String>> known, @Nullable Integer headingRow) {
+        List<Line> all = grid.rows();
+        int top = IntStream.range(0, Math.min(all.size(), MOST_TITLES)).boxed()
+                .max(java.util.Comparator.comparingInt(i -> 2 * known.applyAsInt(all.get(i).cells()) + (all.get(i).filled() > 1 ? 1 : 0))).orElse(0);
+        return new Sheet(grid.name(), all.get(top).cells(), List.of(all.get(top)), all.subList(top + 1, all.size()),
+                all.subList(0, top).stream().map(it -> LeftOut.line(LeftOut.Kind.TITLE, it)).toList());
+    }
+
+    /** The heading cells of a column from the top, without blanks. A cell that is merged downwards appears once. */
+    public List<Cell> headingParts(int column) {
+        return List.of(headingRows.get(0).typed(column));
+    }
+
+    /** The number of the first heading row, or 0 if there is none. */
+    public int headingRow() {
+        return headingRows.isEmpty() ? 0 : headingRows.get(0).number();
+    }
+
+    /** The cells of a column, one for each line. */
+    public List<Cell> column(int column) {
+        return lines.stream().map(it -> it.typed(column)).toList();
+    }
+
+    /** The name that a spreadsheet program gives a column: A for 0, AA for 26. */
+    public static String letter(int column) {
+        return (column < 26 ? "" : letter(column / 26 - 1)) + (char) ('A' + column % 26);
+    }
+
+    public void mustHaveLines() {
+        if (lines.isEmpty()) {
+            throw new BadInput("problem.sheet-no-lines");
+        }
+    }
+
+    /** This sheet with the matching lines left out as totals. */
+    public Sheet withoutSums(Predicate<Line> sum) {
+        return new Sheet(name, header, headingRows, lines.stream().filter(sum.negate()).toList(), left)
+                .with(lines.stream().filter(sum).map(it -> LeftOut.line(LeftOut.Kind.TOTAL, it)).toList());
+    }
+
+    /** This sheet without its last column, if the heading of that column matches. */
+    public Sheet withoutNotes(Predicate<String> note) {
+        int last = header.size() - 1;
+        return last > 0 && note.test(header.get(last))
+                ? new Sheet(name, header.subList(0, last), headingRows, lines, left)
+                : this;
+    }
+
+    Sheet with(List<LeftOut> more) {
+        List<LeftOut> all = new ArrayList<>(left);
+        all.addAll(more);
+        return new Sheet(name, header, headingRows, lines, all);
+    }
+}
