@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.hito.initiative.Phase;
 import org.hito.organisation.funding.ContributionSource;
 import org.hito.organisation.funding.ContributionStatus;
+import org.hito.organisation.register.ActorFacts;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.CommitmentKind;
@@ -57,12 +58,18 @@ public record BringInInitiativeForm(
 
     record ActorRow(
             String name,
+            @Nullable String taxId,
             ActorKind kind,
             @Nullable ChainLink chainLink,
             @Nullable FirmSize size,
             @Nullable Boolean anchor,
             @Nullable Boolean constituted,
-            String municipality) {}
+            String municipality) {
+
+        ActorFacts facts(String registeredName) {
+            return new ActorFacts(registeredName, kind, chainLink, size, anchor, municipality, null, null, ActorFacts.ticked(constituted));
+        }
+    }
 
     record CommitmentRow(
             String actor,

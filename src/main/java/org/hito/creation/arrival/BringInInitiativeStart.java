@@ -20,6 +20,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.MilestonePlan;
 import org.hito.initiative.Phase;
 import org.hito.initiative.Registration;
+import org.hito.organisation.register.ActorTaxIds;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.Answers;
@@ -59,6 +60,7 @@ public class BringInInitiativeStart implements FormCommand<None, Initiative> {
     private final JsonMapper json;
     private final FormSubmission submission;
     private final KnownNames known;
+    private final ActorTaxIds taxIds;
 
     BringInInitiativeStart(
             BringIn bringIn,
@@ -68,7 +70,8 @@ public class BringInInitiativeStart implements FormCommand<None, Initiative> {
             People people,
             JsonMapper json,
             FormSubmission submission,
-            KnownNames known) {
+            KnownNames known,
+            ActorTaxIds taxIds) {
         this.bringIn = bringIn;
         this.dates = dates;
         this.around = around;
@@ -77,6 +80,7 @@ public class BringInInitiativeStart implements FormCommand<None, Initiative> {
         this.json = json;
         this.submission = submission;
         this.known = known;
+        this.taxIds = taxIds;
     }
 
     @Override
@@ -95,7 +99,7 @@ public class BringInInitiativeStart implements FormCommand<None, Initiative> {
 
     @Override
     public Initiative execute(None none, FormInput input) {
-        BringInInitiativeForm form = input.validate(BringInInitiativeForm.class, this::wrongDays);
+        BringInInitiativeForm form = input.validate(BringInInitiativeForm.class, this::validate);
         Registration registration = new Registration(
                 form.name(),
                 form.economicActivity(),
@@ -128,11 +132,15 @@ public class BringInInitiativeStart implements FormCommand<None, Initiative> {
     /** The errors that these answers would be rejected with. Changes nothing. */
     List<FieldError> errors(TaskForms.Handed form, ObjectNode answers) {
         try {
-            submission.accept(form.schema(), answers, form.initial(), null, this::wrongDays);
+            submission.accept(form.schema(), answers, form.initial(), null, this::validate);
             return List.of();
         } catch (FormInvalid invalid) {
             return invalid.fieldErrors();
         }
+    }
+
+    private List<FieldError> validate(Answers answers) {
+        return Stream.concat(wrongDays(answers).stream(), taxIds.errors(answers, "actors").stream()).toList();
     }
 
     /** What lies behind happened in its order; what lies ahead keeps the order of every plan, and may be late already. */

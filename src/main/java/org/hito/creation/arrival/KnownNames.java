@@ -1,6 +1,9 @@
 package org.hito.creation.arrival;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -9,6 +12,7 @@ import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.PlainName;
+import org.hito.platform.TaxId;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -45,7 +49,21 @@ public class KnownNames {
                         .noneMatch(known -> plain(known.name()).equals(plain(it))))
                 .distinct()
                 .map(it -> text("creation.arrival.known.nobody", it));
-        return Stream.concat(here, nobody).toList();
+        return Stream.of(here, otherNames(data).stream(), nobody).flatMap(it -> it).toList();
+    }
+
+    /** Warns of actors whose tax id belongs to another name, in the register or in an earlier row. */
+    List<String> otherNames(ObjectNode data) {
+        Map<String, String> holders = new HashMap<>();
+        List<String> warnings = new ArrayList<>();
+        for (JsonNode actor : data.path("actors")) {
+            String name = actor.path("name").asString("");
+            TaxId.read(actor.path("taxId").asString(""))
+                    .map(taxId -> holders.computeIfAbsent(taxId.written(), it -> organisations.withTaxId(it).orElse(name)))
+                    .filter(holder -> !plain(holder).equals(plain(name)))
+                    .ifPresent(holder -> warnings.add(text("creation.arrival.known.tax-id", name, holder)));
+        }
+        return warnings;
     }
 
     private static Stream<String> names(JsonNode rows, String key) {

@@ -1,15 +1,22 @@
 package org.hito.creation.arrival;
 
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.hito.creation.phase.Registrations;
 import org.hito.form.FormData;
 import org.hito.organisation.funding.PhaseResources;
 import org.hito.organisation.register.ActorFacts;
 import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ActorTaxIds;
 import org.hito.organisation.register.Commitment;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.PlainName;
+import org.hito.platform.TaxId;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.task.FormEntries;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
 class WhatItHas {
 
     private final ActorRegister register;
+    private final ActorTaxIds taxIds;
     private final PhaseResources resources;
     private final Registrations registrations;
     private final FormEntries entries;
@@ -37,6 +45,7 @@ class WhatItHas {
 
     WhatItHas(
             ActorRegister register,
+            ActorTaxIds taxIds,
             PhaseResources resources,
             Registrations registrations,
             FormEntries entries,
@@ -45,6 +54,7 @@ class WhatItHas {
             JsonMapper json,
             Clock clock) {
         this.register = register;
+        this.taxIds = taxIds;
         this.resources = resources;
         this.registrations = registrations;
         this.entries = entries;
@@ -56,26 +66,17 @@ class WhatItHas {
 
     void tell(UUID initiative, BringInInitiativeForm form, ObjectNode data) {
         registrations.keep(initiative, forms.latest(Registrations.FORM), registration(form, data));
+        UnaryOperator<String> registered = registerTaxIds(initiative, form);
         List<ActorFacts> actors = told(form.actors()).stream()
-                .map(it -> new ActorFacts(
-                        it.name(),
-                        it.kind(),
-                        it.chainLink(),
-                        it.size(),
-                        it.anchor(),
-                        it.municipality(),
-                        null,
-                        null,
-                        // without the tick nobody has said that it is not
-                        Boolean.TRUE.equals(it.constituted()) ? true : null))
+                .map(it -> it.facts(registered.apply(it.name())))
                 .toList();
         if (!actors.isEmpty()) {
             register.tell(initiative, actors);
-            keep(initiative, "identify-actors", "actors", data.path("actors"));
+            keep(initiative, "identify-actors", "actors", asRegistered(data.path("actors"), "name", registered));
         }
         List<Commitment> commitments = told(form.commitments()).stream()
                 .map(it -> new Commitment(
-                        it.actor(),
+                        registered.apply(it.actor()),
                         it.kindOfCommitment(),
                         it.description(),
                         it.hoursPerMonth(),
@@ -86,11 +87,11 @@ class WhatItHas {
                 .toList();
         if (!commitments.isEmpty()) {
             resources.committed(initiative, commitments);
-            keep(initiative, "record-commitments", "commitments", data.path("commitments"));
+            keep(initiative, "record-commitments", "commitments", asRegistered(data.path("commitments"), "actor", registered));
         }
         List<PhaseResources.Told> money = told(form.cash()).stream()
                 .map(it -> new PhaseResources.Told(
-                        it.contributor(),
+                        registered.apply(it.contributor()),
                         it.source(),
                         null,
                         it.amount(),
@@ -102,7 +103,7 @@ class WhatItHas {
                 .toList();
         if (!money.isEmpty()) {
             resources.secured(initiative, money);
-            keep(initiative, "secure-resources", "cash", data.path("cash"));
+            keep(initiative, "secure-resources", "cash", asRegistered(data.path("cash"), "contributor", registered));
         }
         if (!told(form.actions()).isEmpty()) {
             keep(initiative, "plan-actions", "actions", data.path("actions"));
@@ -110,6 +111,27 @@ class WhatItHas {
                 schedule(initiative, data.path("actions"));
             }
         }
+    }
+
+    /** Registers the actors that have a tax id. The result maps their names in the form to their names in the register. */
+    private UnaryOperator<String> registerTaxIds(UUID initiative, BringInInitiativeForm form) {
+        Map<String, String> names = new HashMap<>();
+        for (BringInInitiativeForm.ActorRow actor : told(form.actors())) {
+            Optional.ofNullable(actor.taxId())
+                    .flatMap(TaxId::read)
+                    .map(it -> taxIds.register(actor.facts(actor.name()), it.taxId(), initiative))
+                    .ifPresent(it -> names.put(PlainName.withoutLegalForm(actor.name()), it));
+        }
+        return name -> names.getOrDefault(PlainName.withoutLegalForm(name), name);
+    }
+
+    /** The forms of the phases identify an organisation by its registered name alone. */
+    private static JsonNode asRegistered(JsonNode rows, String nameField, UnaryOperator<String> registered) {
+        JsonNode copy = rows.deepCopy();
+        for (JsonNode row : copy) {
+            ((ObjectNode) row).put(nameField, registered.apply(row.path(nameField).asString(""))).remove("taxId");
+        }
+        return copy;
     }
 
     /** The first year of an initiative begins with what phase IV has scheduled. */

@@ -42,6 +42,10 @@ public record Organisation(
                 known(municipality, facts.municipality()));
     }
 
+    Organisation withTaxId(TaxId number) {
+        return new Organisation(id, name, number, kind, size, chainLinks, anchor, constituted, municipality);
+    }
+
     Organisation called(String other) {
         return new Organisation(id, other, taxId, kind, size, chainLinks, anchor, constituted, municipality);
     }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
@@ -254,15 +255,20 @@ public class Organisations implements SubjectLoader<Organisation> {
     /** The organisation of an actor that a form of this initiative names, registered if it is new. */
     @Transactional(propagation = Propagation.MANDATORY)
     public UUID named(ActorFacts facts, UUID initiative) {
-        Organisation before =
-                table.byName(ClusterActor.normalised(facts.name())).orElse(null);
+        return addOrChange(facts.name(), initiative, it -> it.learning(facts)).id();
+    }
+
+    /** Applies a change to the organisation with this name, which is registered if it is new. */
+    Organisation addOrChange(String name, UUID initiative, UnaryOperator<Organisation> change) {
+        Organisation before = table.byName(ClusterActor.normalised(name)).orElse(null);
         if (before == null) {
-            UUID added = add(Organisation.named(facts.name()).learning(facts)).id();
-            formerNames.namedBy(added, initiative);
+            Organisation added = add(change.apply(Organisation.named(name)));
+            formerNames.namedBy(added.id(), initiative);
             return added;
         }
-        change(before, before.learning(facts));
-        return before.id();
+        Organisation after = change.apply(before);
+        change(before, after);
+        return after;
     }
 
     Organisation add(Organisation organisation) {
