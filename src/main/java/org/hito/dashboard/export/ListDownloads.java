@@ -3,18 +3,20 @@ package org.hito.dashboard.export;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.util.List;
-import java.util.Locale;
 import org.hito.audit.record.KnownDifferences;
 import org.hito.dashboard.ReadingTrail;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PlainName;
+import org.hito.platform.web.Csv;
 import org.hito.platform.web.Frame;
 import org.hito.platform.web.ListExport;
 import org.hito.platform.web.Paths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
+import org.springframework.context.MessageSourceResolvable;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -62,18 +64,48 @@ class ListDownloads implements HandlerInterceptor, WebMvcConfigurer {
         if (request.getAttribute(Frame.NOT_SHOWN) != null) {
             throw new BadInput("problem.past-of-list");
         }
-        String path = Paths.asked(request);
-        Locale locale = LocaleContextHolder.getLocale();
-        String warning = differences.on(path).isEmpty() ? null : differences.warning();
-        // built before anything is sent, so that a failure gives an error page and not half a file
-        byte[] file = new ListWorkbook(texts, locale, calendar.zone()).write(lists, warning);
-        reading.exported(path + "?" + request.getQueryString(), "xlsx");
-
-        String name =
-                PlainName.of(texts.getMessage(lists.get(0).title(), locale)).replace(' ', '-');
-        response.setContentType("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet");
-        response.setHeader("Content-Disposition", "attachment; filename=\"" + name + ".xlsx\"");
-        response.getOutputStream().write(file);
+        xlsx(lists, Paths.asked(request), request, response);
         view.clear();
+    }
+
+    /** @param page the page that shows the same records; its integrity warning goes into the file */
+    void xlsx(List<ListExport<?>> lists, String page, HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
+        // built before anything is sent, so that a failure gives an error page and not half a file
+        byte[] file =
+                new ListWorkbook(texts, LocaleContextHolder.getLocale(), calendar.zone()).write(lists, warning(page));
+        attach(lists.get(0), "xlsx", request, response);
+        response.setContentType("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet");
+        response.getOutputStream().write(file);
+    }
+
+    /** For a list of texts, numbers and dates. */
+    void csv(ListExport<?> list, String page, HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
+        String warning = warning(page);
+        attach(list, "csv", request, response);
+        response.setContentType("text/csv;charset=UTF-8");
+        PrintWriter out = response.getWriter();
+        out.write('\ufeff');
+        out.write(Csv.downloadLine(list.headings().stream().map(this::text).toArray()));
+        list.cells().forEach(row -> out.write(Csv.downloadLine(row.toArray())));
+        if (warning != null) {
+            out.write(Csv.downloadLine() + Csv.downloadLine(warning));
+        }
+    }
+
+    private @Nullable String warning(String page) {
+        return differences.on(page).isEmpty() ? null : differences.warning();
+    }
+
+    private void attach(ListExport<?> list, String format, HttpServletRequest request, HttpServletResponse response) {
+        String query = request.getQueryString();
+        reading.exported(Paths.asked(request) + (query == null ? "" : "?" + query), format);
+        String name = PlainName.of(text(list.title())).replace(' ', '-');
+        response.setHeader("Content-Disposition", "attachment; filename=\"" + name + "." + format + "\"");
+    }
+
+    private String text(MessageSourceResolvable message) {
+        return texts.getMessage(message, LocaleContextHolder.getLocale());
     }
 }

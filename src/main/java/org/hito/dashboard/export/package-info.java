@@ -1,4 +1,4 @@
-/** The export of lists to XLSX. */
+/** The export of lists to XLSX and CSV. */
 @NullMarked
 package org.hito.dashboard.export;
 

@@ -35,7 +35,12 @@ public final class ListExport<T> {
 
     /** @param name the sheet's title is {@code export.list.<name>} */
     public static <T> ListExport<T> offer(Model model, String name, Collection<T> rows) {
-        return new ListExport<>(name, rows::stream).addTo(model);
+        return of(name, rows).addTo(model);
+    }
+
+    /** A list that has a download route of its own. */
+    public static <T> ListExport<T> of(String name, Collection<T> rows) {
+        return new ListExport<>(name, rows::stream);
     }
 
     /** @param page reads the page after a cursor; it is called only for an export */

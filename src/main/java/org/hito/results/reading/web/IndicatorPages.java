@@ -90,7 +90,8 @@ class IndicatorPages {
                 .column("date", it -> it.on())
                 .column("value", it -> it.value())
                 .column("unit", it -> indicator.unit())
-                .column("source", it -> it.source());
+                .column("source", it -> it.source())
+                .column("indicator", it -> indicator.name());
         return "results/indicator";
     }
 
