@@ -6,9 +6,12 @@ import java.util.regex.Pattern;
 
 /** Reads a number as people write it: 1.234.567,5 as well as 1,234,567.5 and 1'234.567; what can mean two numbers is none. */
 public final class TypedNumber {
-    private static final Pattern WRITTEN = Pattern.compile("-?[0-9]{1,30}(?:[.,'][0-9]{1,10}){0,12}");
+    private static final Pattern WRITTEN = Pattern.compile("-?[0-9]{1,30}(?:[.,'][0-9]{1,30}){0,12}");
     private static final Pattern GROUPED =
-            Pattern.compile("-?[0-9]+|-?[0-9]{1,3}(?:(?:['.][0-9]{3})+|(?:[',][0-9]{3})+)");
+            Pattern.compile("-?[0-9]+|-?[1-9][0-9]{0,2}(?:(?:['.][0-9]{3})+|(?:[',][0-9]{3})+)");
+    private static final Pattern SEPARATOR = Pattern.compile("[.,']");
+    private static final Pattern INVISIBLE = Pattern.compile("[\\s\\p{Z}\\p{C}]");
+    private static final Pattern APOSTROPHE = Pattern.compile("[\u2019\u2018\u00b4`]");
     private static final int OF_A_GROUP = 3;
 
     private TypedNumber() {}
@@ -16,14 +19,22 @@ public final class TypedNumber {
     /** @param decimals that the field takes; three digits behind one separator are thousands unless it takes so many */
     public static Optional<BigDecimal> read(String typed, int decimals) {
         String text = bare(typed);
-        if (!WRITTEN.matcher(text).matches()) {
-            return Optional.empty();
-        }
-        int sign = decimalSign(text, decimals);
+        return WRITTEN.matcher(text).matches() ? parse(text, decimalSign(text, decimals)) : Optional.empty();
+    }
+
+    /** Reads a number whose decimal sign is known. The result is empty if the text contradicts that sign. */
+    public static Optional<BigDecimal> read(String typed, DecimalSign decimal) {
+        String text = bare(typed);
+        int sign = text.indexOf(decimal == DecimalSign.COMMA ? ',' : '.');
+        boolean isLastSeparator = sign < 0 || text.chars().skip(sign + 1L).allMatch(Character::isDigit);
+        return isLastSeparator && WRITTEN.matcher(text).matches() ? parse(text, sign) : Optional.empty();
+    }
+
+    private static Optional<BigDecimal> parse(String text, int sign) {
         String whole = sign < 0 ? text : text.substring(0, sign);
         return GROUPED.matcher(whole).matches()
                 ? Optional.of(new BigDecimal(
-                        whole.replaceAll("[.,']", "") + (sign < 0 ? "" : "." + text.substring(sign + 1))))
+                        SEPARATOR.matcher(whole).replaceAll("") + (sign < 0 ? "" : "." + text.substring(sign + 1))))
                 : Optional.empty();
     }
 
@@ -35,8 +46,8 @@ public final class TypedNumber {
 
     /** Without space and what nobody sees, minus and apostrophe in one spelling. */
     static String bare(String typed) {
-        return typed.replaceAll("[\\s\\p{Z}\\p{C}]", "")
-                .replaceAll("[\u2019\u2018\u00b4`]", "'")
+        return APOSTROPHE.matcher(INVISIBLE.matcher(typed).replaceAll(""))
+                .replaceAll("'")
                 .replace('\u2212', '-');
     }
 

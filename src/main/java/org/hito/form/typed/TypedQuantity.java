@@ -24,17 +24,17 @@ public final class TypedQuantity {
     private static final Map<String, Integer> ZEROS = Map.of("mil", 3, "millones", 6, "billion", 9, "billones", 12);
 
     /** Patterns and their standard spelling, applied in this order. */
-    private static final List<Map.Entry<String, String>> SPELLINGS = List.of(
-            Map.entry("%|\\b(por ?ciento|porcentaje|per ?cent(age)?)\\b", " % "),
-            Map.entry("\\bmm? ?(?=cop|usd|eur|\\$)|(?<=cop|usd|eur|\\$) ?mm?\\b|\\bmill(on|ions?)?\\b", " millones "),
-            Map.entry("\\b(miles|thousands?)\\b", "mil"),
-            Map.entry("\\bbillon\\b", "billones"),
-            Map.entry("\\bbillions\\b", "billion"),
-            Map.entry("us\\$|\\b(dolar(es)?|dollars?)\\b", " usd "),
-            Map.entry("col\\$|\\bpesos?\\b", " cop "),
-            Map.entry("€|\\beuros?\\b", " eur "),
-            Map.entry("/|\\b(per|cada)\\b", " por "),
-            Map.entry("\\b(de|of)\\b|[()]", " "));
+    private static final List<Map.Entry<Pattern, String>> SPELLINGS = List.of(
+            spelling("%|\\b(por ?ciento|porcentaje|per ?cent(age)?)\\b", " % "),
+            spelling("\\bmm? ?(?=cop|usd|eur|\\$)|(?<=cop|usd|eur|\\$) ?mm?\\b|\\bmill(on|ions?)?\\b", " millones "),
+            spelling("\\b(miles|thousands?)\\b", "mil"),
+            spelling("\\bbillon\\b", "billones"),
+            spelling("\\bbillions\\b", "billion"),
+            spelling("us\\$|u\\$s|\\b(dolar(es)?|dollars?)\\b", " usd "),
+            spelling("col\\$|\\bpesos?( colombianos?)?\\b|\\bm/?cte\\b", " cop "),
+            spelling("€|\\beuros?\\b", " eur "),
+            spelling("/|\\b(per|cada)\\b", " por "),
+            spelling("\\b(de|of)\\b|[().]", " "));
 
     private TypedQuantity() {}
 
@@ -45,23 +45,34 @@ public final class TypedQuantity {
             return plain;
         }
         Matcher parts = PARTS.matcher(typed.replaceAll("\\p{Z}", " ").replace('\u2212', '-'));
-        if (!parts.matches() || parts.group(1).contains("(")) {
+        if (!parts.matches() || parts.group(1).matches(".*[(.].*")) {
             return Optional.empty();
         }
+        // "1,500 millones" can mean two numbers.
+        if (AMBIGUOUS.matcher(parts.group(2)).matches() && zeros(words(parts.group(1), parts.group(3), words(unit))) > 0) {
+            return Optional.empty();
+        }
+        return powerOfTen(parts.group(1), parts.group(3), unit).flatMap(power -> TypedNumber.read(parts.group(2), decimals)
+                .map(it -> TypedNumber.plain(it.scaleByPowerOfTen(power))));
+    }
+
+    /** The power of ten that converts a number with this text around it to the unit; empty if the text names another unit. */
+    public static Optional<Integer> powerOfTen(String prefix, String suffix, String unit) {
         List<String> expected = words(unit);
-        boolean money = expected.stream().anyMatch(CURRENCIES::contains);
-        String suffix = money ? parts.group(3).replaceFirst("^ *MM?\\b", "millones") : parts.group(3);
-        List<String> given = words(parts.group(1) + " " + suffix);
-        if (!given.stream().allMatch(it -> expected.contains(it) || ZEROS.containsKey(it) || money && it.equals("$"))) {
-            return Optional.empty();
-        }
-        // "$ 325" in a field of millions, and "1,500 millones" anywhere, can each mean two numbers.
-        boolean ambiguous = zeros(given) == 0
-                ? zeros(expected) > 0
-                : AMBIGUOUS.matcher(parts.group(2)).matches();
-        return TypedNumber.read(parts.group(2), decimals)
-                .filter(it -> !ambiguous)
-                .map(it -> TypedNumber.plain(it.scaleByPowerOfTen(zeros(given) - zeros(expected))));
+        List<String> given = words(prefix, suffix, expected);
+        boolean sameUnit = given.stream()
+                .allMatch(it -> expected.contains(it) || ZEROS.containsKey(it) || (isMoney(expected) && it.equals("$")));
+        // "$ 325" in a field of millions can mean two numbers.
+        boolean ambiguous = zeros(given) == 0 && zeros(expected) > 0;
+        return sameUnit && !ambiguous ? Optional.of(zeros(given) - zeros(expected)) : Optional.empty();
+    }
+
+    private static Map.Entry<Pattern, String> spelling(String pattern, String standard) {
+        return Map.entry(Pattern.compile(pattern), standard);
+    }
+
+    private static boolean isMoney(List<String> unit) {
+        return unit.stream().anyMatch(CURRENCIES::contains);
     }
 
     /** The scale. In a rate such as "casos por mil habitantes", the denominator does not count. */
@@ -72,12 +83,16 @@ public final class TypedQuantity {
                 .sum();
     }
 
+    private static List<String> words(String prefix, String suffix, List<String> unit) {
+        return words(prefix + " " + (isMoney(unit) ? suffix.replaceFirst("^ *MM?\\b", "millones") : suffix));
+    }
+
     private static List<String> words(String text) {
         String standard = Normalizer.normalize(text, Normalizer.Form.NFKD)
                 .replaceAll("\\p{M}", "")
                 .toLowerCase(Locale.ROOT);
-        for (Map.Entry<String, String> spelling : SPELLINGS) {
-            standard = standard.replaceAll(spelling.getKey(), spelling.getValue());
+        for (Map.Entry<Pattern, String> spelling : SPELLINGS) {
+            standard = spelling.getKey().matcher(standard).replaceAll(spelling.getValue());
         }
         return Stream.of(standard.split("\\s+")).filter(it -> !it.isEmpty()).toList();
     }

@@ -42,8 +42,8 @@ public enum TypedText {
         public String read(String typed) {
             return seen(typed)
                     .strip()
-                    .replaceFirst("^[^<>]*<([^<>]*)>$", "$1")
-                    .replaceFirst("(?i)^mailto:", "")
+                    .replaceFirst("^[^<>]*<([^<>]*)>[.,;]*$", "$1")
+                    .replaceFirst("(?i)^(?:mailto|smtp):([^?]*).*", "$1")
                     .replaceFirst("[.,;]+$", "");
         }
     },

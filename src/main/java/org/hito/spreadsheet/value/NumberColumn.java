@@ -1,0 +1,97 @@
+package org.hito.spreadsheet.value;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.Optional;
+import org.hito.form.typed.DecimalSign;
+import org.hito.form.typed.TypedNumber;
+import org.hito.spreadsheet.table.Cell;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the numbers of a column with one decimal sign. A cell that contradicts that sign is an error. */
+public final class NumberColumn {
+
+    public static final int DECIMALS = 2;
+
+    private static final String COMMON_UNITS = "COP USD EUR %";
+    /** Spreadsheets show 15 digits. Any further decimals are noise from binary arithmetic. */
+    private static final int SHOWN_DIGITS = 15;
+
+    private final Convention<DecimalSign> decimal;
+
+    private NumberColumn(Convention<DecimalSign> decimal) {
+        this.decimal = decimal;
+    }
+
+    /** Without an answer or a cell that settles it, the separator in {@code 1.250} or {@code 1,250} is assumed to mark thousands. */
+    public static NumberColumn of(List<Cell> cells, @Nullable DecimalSign answer) {
+        List<String> texts = cells.stream()
+                .filter(it -> it.number() == null)
+                .map(Cell::text)
+                .filter(it -> it.contains(".") || it.contains(","))
+                .toList();
+        return new NumberColumn(Convention.decide(
+                texts,
+                thousandsFirst(texts),
+                answer,
+                (text, sign) -> NumberText.of(text).flatMap(it -> it.value(sign)),
+                ValueText::number));
+    }
+
+    private static List<DecimalSign> thousandsFirst(List<String> texts) {
+        boolean commaGroups = texts.stream()
+                .flatMap(it -> NumberText.of(it).stream())
+                .anyMatch(it -> it.digits().contains(",") && it.value(DecimalSign.POINT).isPresent());
+        return commaGroups ? List.of(DecimalSign.POINT, DecimalSign.COMMA) : List.of(DecimalSign.COMMA, DecimalSign.POINT);
+    }
+
+    /** Whether the cell is a number, an amount or a percentage under either decimal sign. */
+    public static boolean isNumber(Cell cell) {
+        return cell.number() != null
+                || NumberText.of(cell.text())
+                        .filter(NumberText::isValid)
+                        .flatMap(it -> it.powerOfTen(COMMON_UNITS))
+                        .isPresent();
+    }
+
+    public Convention<DecimalSign> decimal() {
+        return decimal;
+    }
+
+    /** The {@linkplain #exact exact} value, rounded half up to two decimals. */
+    public Reading<BigDecimal> read(Cell cell, String unit) {
+        Reading<BigDecimal> exact = exact(cell, unit);
+        BigDecimal value = exact.value();
+        return value == null || value.scale() <= DECIMALS
+                ? exact
+                : new Reading<>(TypedNumber.plain(value.setScale(DECIMALS, RoundingMode.HALF_UP)), null, true, exact.marked());
+    }
+
+    /** @param unit the unit or currency of the result; empty if it is unknown */
+    public Reading<BigDecimal> exact(Cell cell, String unit) {
+        BigDecimal stored = cell.number();
+        if (stored != null) {
+            return Reading.of(withoutNoise(stored), false);
+        }
+        return NumberText.of(cell.text())
+                .map(it -> convert(cell, it, unit))
+                .orElseGet(() -> Reading.unread(cell, ValueError.NOT_A_NUMBER));
+    }
+
+    private Reading<BigDecimal> convert(Cell cell, NumberText text, String unit) {
+        Optional<BigDecimal> value = text.value(decimal.value());
+        if (value.isEmpty()) {
+            return Reading.unread(cell, text.isValid() ? ValueError.OTHER_DECIMAL_SIGN : ValueError.NOT_A_NUMBER);
+        }
+        return text.powerOfTen(unit)
+                .map(it -> Reading.of(TypedNumber.plain(value.get().scaleByPowerOfTen(it)), Marks.isMarked(cell)))
+                .orElseGet(() -> Reading.unread(cell, ValueError.OTHER_UNIT));
+    }
+
+    private static BigDecimal withoutNoise(BigDecimal stored) {
+        int wholeDigits = stored.precision() - stored.scale();
+        return TypedNumber.plain(stored.round(new MathContext(Math.max(SHOWN_DIGITS, wholeDigits + DECIMALS))));
+    }
+}

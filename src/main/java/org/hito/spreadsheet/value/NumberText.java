@@ -1,0 +1,67 @@
+package org.hito.spreadsheet.value;
+
+import java.math.BigDecimal;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.hito.form.typed.DecimalSign;
+import org.hito.form.typed.TypedNumber;
+import org.hito.form.typed.TypedQuantity;
+import org.jspecify.annotations.Nullable;
+
+/** The text of a cell, split into the digits of a number and the sign, exponent and unit around them. */
+record NumberText(boolean negative, String prefix, String digits, @Nullable Integer exponent, String suffix) {
+
+    private static final int MAX_LENGTH = 120;
+    private static final Pattern PARENTHESES = Pattern.compile("([^\\d()]*)\\(([^()]*\\d[^()]*)\\)([^\\d()]*)");
+    private static final Pattern PARTS = Pattern.compile("(?<before>[\\p{L}\\p{Sc}% ]*+)(?<sign>[+−\\p{Pd}])?"
+            + "(?<after>[\\p{L}\\p{Sc}% ]*+)"
+            + "(?<digits>(?:\\d{1,3}(?: \\d{3})++|(?<![\\p{L}$])[.,]\\d++|\\d++)(?:[.,'’‘´`]\\d++)*+)"
+            + "(?:[eE](?<exponent>[+-]?\\d{1,2}+))?(?:[.,](?:oo|-)|=)?(?<suffix> ?[\\p{L}\\p{Sc}%].*|) *");
+    /** Cell formats add these symbols without changing the number. */
+    private static final Set<String> DECORATIONS = Set.of("", "$", "%");
+
+    static Optional<NumberText> of(String cell) {
+        if (cell.length() > MAX_LENGTH) {
+            return Optional.empty();
+        }
+        String text = Marks.strip(cell);
+        Matcher enclosed = PARENTHESES.matcher(text);
+        Matcher parts = PARTS.matcher(enclosed.matches() ? enclosed.replaceFirst("$1-$2$3") : text);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        String sign = parts.group("sign");
+        String digits = parts.group("digits");
+        String exponent = parts.group("exponent");
+        return Optional.of(new NumberText(
+                sign != null && !sign.equals("+"),
+                parts.group("before") + parts.group("after"),
+                Character.isDigit(digits.charAt(0)) ? digits : "0" + digits,
+                exponent == null ? null : Integer.valueOf(exponent),
+                parts.group("suffix")));
+    }
+
+    /** The number without its unit; empty if the digits contradict the decimal sign. */
+    Optional<BigDecimal> value(DecimalSign decimal) {
+        // Scientific notation has no thousands separator.
+        if (exponent != null && digits.contains(decimal == DecimalSign.COMMA ? "." : ",")) {
+            return Optional.empty();
+        }
+        return TypedNumber.read(digits, decimal)
+                .map(it -> (negative ? it.negate() : it).scaleByPowerOfTen(exponent == null ? 0 : exponent));
+    }
+
+    boolean isValid() {
+        return Stream.of(DecimalSign.values()).anyMatch(it -> value(it).isPresent());
+    }
+
+    /** The power of ten that converts the number to the unit; empty if the cell names another unit. */
+    Optional<Integer> powerOfTen(String unit) {
+        return DECORATIONS.contains((prefix + suffix).strip())
+                ? Optional.of(0)
+                : TypedQuantity.powerOfTen(prefix.replaceFirst("^\\$", ""), suffix, unit);
+    }
+}
