@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -124,23 +123,25 @@ class WriteTakeout {
         write(zip, "\n]\n");
         begin(zip, "csv/" + name + ".csv");
         write(zip, "\ufeff");
-        boolean[] headed = {false};
-        rows.query(select, (RowCallbackHandler) row -> within(() -> {
-            int columns = row.getMetaData().getColumnCount();
-            if (!headed[0]) {
-                List<Object> headings = new ArrayList<>();
-                for (int i = 1; i <= columns; i++) {
-                    headings.add(row.getMetaData().getColumnLabel(i));
-                }
-                write(zip, Csv.line(headings.toArray()));
-                headed[0] = true;
+        rows.query(select, result -> {
+            within(() -> csv(zip, result));
+            return null;
+        });
+    }
+
+    /** The headings come from the metadata, so an empty table has them too. */
+    private static void csv(OutputStream out, ResultSet result) throws IOException, SQLException {
+        @Nullable Object[] cells = new @Nullable Object[result.getMetaData().getColumnCount()];
+        for (int i = 0; i < cells.length; i++) {
+            cells[i] = result.getMetaData().getColumnLabel(i + 1);
+        }
+        write(out, Csv.line(cells));
+        while (result.next()) {
+            for (int i = 0; i < cells.length; i++) {
+                cells[i] = cell(result, i + 1);
             }
-            @Nullable Object[] cells = new @Nullable Object[columns];
-            for (int i = 0; i < columns; i++) {
-                cells[i] = cell(row, i + 1);
-            }
-            write(zip, Csv.line(cells));
-        }));
+            write(out, Csv.line(cells));
+        }
     }
 
     /** As a spreadsheet and its reader take it, and not as the database writes it. */

@@ -2,6 +2,7 @@ package org.hito.admin.takeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.hito.platform.web.Csv;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +49,12 @@ class TakeEverythingTest {
                         .single());
         assertThat(text(files, "csv/initiative.csv"))
                 .contains(initiatives.get(0).path("name").asString());
+        assertThat(JsonMapper.shared().readTree(files.get("format.json")).path("records"))
+                .as("tables, of which some are empty")
+                .anyMatch(it -> csv(files, it).lines().count() == 1)
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(csv(files, it))
+                        .startsWith("\ufeff" + Csv.line(it.path("columns").findValuesAsString("name").toArray())));
         assertThat(text(files, "logos/taken.png")).isEqualTo("abc");
         assertThat(text(files, "csv/person.csv")).containsPattern("\"true\",\"\\d{4}-\\d\\d-\\d\\dT[^\"]+Z\"");
         assertThat(JsonMapper.shared().readTree(files.get("json/history.json"))).isNotEmpty();
@@ -72,6 +79,10 @@ class TakeEverythingTest {
         client.bytes("admin", "/api/community/export.zip");
 
         assertThat(taken()).isEqualTo(before + 1);
+    }
+
+    private static String csv(Map<String, byte[]> files, JsonNode table) {
+        return text(files, "csv/" + table.path("name").asString() + ".csv");
     }
 
     private long taken() {
