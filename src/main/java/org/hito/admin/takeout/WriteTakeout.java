@@ -125,7 +125,7 @@ class WriteTakeout {
         write(zip, "\ufeff");
         rows.query(select, result -> {
             within(() -> csv(zip, result));
-            return null;
+            return true;
         });
     }
 

@@ -99,11 +99,7 @@ final class LineCheck {
         text(sent, "taxId", taxId(line));
         text(sent, "kind", words.kind(columns.of(line, Column.KIND)));
         text(sent, "size", words.size(columns.of(line, Column.SIZE)));
-        List<String> links = Arrays.stream(columns.of(line, Column.CHAIN_LINKS).split("[,;/|\n]"))
-                .map(String::strip)
-                .filter(it -> !it.isEmpty())
-                .map(words::link)
-                .distinct()
+        List<String> links = words.links(columns.of(line, Column.CHAIN_LINKS)).stream()
                 .limit(MOST_LINKS)
                 .toList();
         if (!links.isEmpty()) {

@@ -123,7 +123,7 @@ public class OrganisationRowsReader {
 
     /** The option with this code or label, or else the only one whose label contains these words. */
     private Optional<String> option(FormField field, String cell) {
-        List<String> codes = List.of(words.kind(cell), words.size(cell), words.link(cell));
+        List<String> codes = List.of(words.kind(cell), words.size(cell), String.join(",", words.links(cell)));
         String typed = PlainName.of(cell);
         List<FormOption> partial = field.options().stream()
                 .filter(it -> (" " + PlainName.of(it.label()) + " ").contains(" " + typed + " "))

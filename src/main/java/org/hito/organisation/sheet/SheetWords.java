@@ -1,5 +1,6 @@
 package org.hito.organisation.sheet;
 
+import java.util.regex.Pattern;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -18,9 +19,10 @@ import org.springframework.stereotype.Component;
 
 /** Words that people write into headings and cells, in both languages whatever the reader speaks; case and accents are free. */
 @Component
-class SheetWords {
+public class SheetWords {
 
     private static final List<Locale> LOCALES = List.of(Locale.forLanguageTag("es"), Locale.ENGLISH);
+    private static final Pattern LIST_SEPARATOR = Pattern.compile("[,;/|\\n]");
 
     private final MessageSource texts;
     private final Map<String, Column> columns = new HashMap<>();
@@ -72,16 +74,32 @@ class SheetWords {
     }
 
     /** The constant that is meant, or what was written, which the form then refuses. */
-    String kind(String written) {
+    public String kind(String written) {
         return constant(kinds, written);
     }
 
-    String size(String written) {
+    public String size(String written) {
         return constant(sizes, written);
     }
 
-    String link(String written) {
-        return constant(links, written);
+    /** The same for each of the chain links that a cell lists. */
+    public List<String> links(String written) {
+        return LIST_SEPARATOR
+                .splitAsStream(written)
+                .map(String::strip)
+                .filter(it -> !it.isEmpty())
+                .map(it -> constant(links, it))
+                .distinct()
+                .toList();
+    }
+
+    /** The normalised headings of a form field that describes an organisation; none for other fields. */
+    public List<String> headings(String fieldKey) {
+        String field = fieldKey.equals("chainLink") ? Column.CHAIN_LINKS.field() : fieldKey;
+        return columns.entrySet().stream()
+                .filter(it -> it.getValue() != Column.CHECK_DIGIT && it.getValue().field().equals(field))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     @Nullable
