@@ -1,7 +1,6 @@
 package org.hito.document;
 
 import java.sql.Timestamp;
-import java.text.Normalizer;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.UUID;
@@ -11,7 +10,6 @@ import org.hito.audit.TrailEntry;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.BadInput;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.StateMoved;
@@ -28,7 +26,6 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class UploadDocument {
 
-    private static final int MAX_NAME = 200;
 
     private final Initiatives initiatives;
     private final InitiativeAccess access;
@@ -130,15 +127,7 @@ public class UploadDocument {
                 .update();
     }
 
-    /** The last part of the path, without control characters and characters that a file system or a header trips over. */
     public static String safe(String fileName) {
-        String base = fileName.substring(Math.max(fileName.lastIndexOf('/'), fileName.lastIndexOf('\\')) + 1);
-        String clean = Normalizer.normalize(base, Normalizer.Form.NFC)
-                .replaceAll("[\\p{Cntrl}\\p{Cf}:*?\"<>|]", "_")
-                .strip();
-        if (clean.isEmpty() || clean.startsWith(".")) {
-            throw new BadInput("problem.file-name");
-        }
-        return clean.length() <= MAX_NAME ? clean : clean.substring(clean.length() - MAX_NAME);
+        return org.hito.platform.file.FileNames.safe(fileName);
     }
 }

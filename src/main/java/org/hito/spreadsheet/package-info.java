@@ -1,7 +1,9 @@
 /** Reads spreadsheets and runs the upload flow that all importers share. */
 @ApplicationModule(allowedDependencies = {"audit", "audit :: *", "command", "form", "form :: *", "platform"})
+@Tables(owned = "spreadsheet_*")
 @NullMarked
 package org.hito.spreadsheet;
 
+import org.hito.platform.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

@@ -1,0 +1,59 @@
+package org.hito.spreadsheet.mapping;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.hito.spreadsheet.table.Sheet;
+import org.hito.spreadsheet.table.Workbook;
+import org.jspecify.annotations.Nullable;
+
+/** What an importer expects of a file. Implementations use no database. */
+public interface ImportSchema {
+
+    /** With one target, one sheet is read. With several, every visible sheet of every file is read. */
+    List<ImportTarget> targets();
+
+    /** How many cells of a row are known headings. The reader finds the heading row and the sheet with this. */
+    default int knownHeadings(List<String> row) {
+        return targets().stream().mapToInt(it -> it.headings().count(row)).max().orElse(0);
+    }
+
+    /** Selects the sheet, if there is one target. Override it to leave rows out or to accept files without headings. */
+    default Sheet sheet(Workbook workbook, @Nullable String name, @Nullable Integer headingRow) {
+        return workbook.sheet(this::knownHeadings, name, headingRow);
+    }
+
+    /** Selects the sheets of a file, if there are several targets. */
+    default List<Sheet> sheets(Workbook workbook) {
+        return workbook.sheets(this::knownHeadings);
+    }
+
+    /** Proposes one of several targets: the one with the most known headings, at least two, and then the fewest fields. */
+    default Optional<ImportTarget> proposeTarget(Sheet sheet) {
+        return targets().stream()
+                .filter(it -> it.headings().count(sheet.header()) > 1)
+                .max(Comparator.comparingInt((ImportTarget it) -> it.headings().count(sheet.header()))
+                        .thenComparingInt(it -> -it.fields().size()));
+    }
+
+    /** Proposes the field key of each column, or null. The user's corrections are applied afterwards. */
+    default List<@Nullable String> proposeColumns(ImportTarget target, Sheet sheet, Answers answers) {
+        return target.recognise(sheet);
+    }
+
+    /** The importer's own questions. Those about number and date fields are added automatically. */
+    default List<Question> questions(MappedSheet sheet) {
+        return List.of();
+    }
+
+    /** What is wrong with the choice of columns, apart from missing and repeated fields. */
+    default List<Message> problems(MappedSheet sheet) {
+        return List.of();
+    }
+
+    /** The keys of the questions whose answers also apply to the user's next file with the same headings. */
+    default Set<String> rememberedQuestions() {
+        return Set.of();
+    }
+}

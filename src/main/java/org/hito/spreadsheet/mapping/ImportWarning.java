@@ -1,0 +1,17 @@
+package org.hito.spreadsheet.mapping;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An assumption about a file, or a part of it that was not used.
+ *
+ * @param code a stable constant; more may be added
+ * @param sheet its name, if the warning is about one sheet
+ * @param columns their letters
+ * @param rows their numbers, counted from 1
+ * @param question the key with which the parameter {@code answer} settles it
+ * @param options the possible answers
+ */
+public record ImportWarning(
+        String code, String text, @Nullable String sheet, List<String> columns, List<Integer> rows, @Nullable String question, List<String> options) {}

@@ -1,0 +1,213 @@
+package org.hito.spreadsheet.mapping;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hito.form.typed.DateOrder;
+import org.hito.form.typed.DecimalSign;
+import org.hito.form.typed.PeriodKind;
+import org.hito.spreadsheet.table.Cell;
+import org.hito.spreadsheet.table.Sheet;
+import org.hito.spreadsheet.value.Convention;
+import org.hito.spreadsheet.value.DateColumn;
+import org.hito.spreadsheet.value.NumberColumn;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
+
+/** A sheet whose columns are assigned to the fields of a target. Columns are counted from 0. */
+public final class MappedSheet {
+
+    private final Sheet sheet;
+    private final ImportTarget target;
+    private final Answers answers;
+    private final String keyPrefix;
+    private final List<@Nullable ImportField> fields = new ArrayList<>();
+    private final Map<String, List<Integer>> columnsByField = new HashMap<>();
+    private final Map<String, NumberColumn> numbers = new HashMap<>();
+    private final Map<String, DateColumn> dates = new HashMap<>();
+
+    /** @param keyPrefix what precedes the column letter in the key of an answer */
+    MappedSheet(Sheet sheet, ImportTarget target, ImportSchema schema, Answers answers, String keyPrefix) {
+        this.sheet = sheet;
+        this.target = target;
+        this.answers = answers;
+        this.keyPrefix = keyPrefix;
+        List<String> proposed = answers.columns()
+                .orElseGet(() -> schema.proposeColumns(target, sheet, answers).stream().map(it -> Objects.toString(it, "")).toList());
+        for (int column = 0; column < sheet.header().size(); column++) {
+            assign(column, answers.values().getOrDefault(columnKey(column), column < proposed.size() ? proposed.get(column) : ""));
+        }
+    }
+
+    private void assign(int column, String field) {
+        if (field.isEmpty()) {
+            fields.add(null);
+            return;
+        }
+        fields.add(target.field(field)
+                .orElseThrow(() -> Answers.invalid(columnKey(column), field, target.fields().stream().map(ImportField::key))));
+        columnsByField.computeIfAbsent(field, it -> new ArrayList<>()).add(column);
+    }
+
+    public Sheet sheet() {
+        return sheet;
+    }
+
+    public ImportTarget target() {
+        return target;
+    }
+
+    public Answers answers() {
+        return answers;
+    }
+
+    /** Null for an unused column. */
+    public @Nullable ImportField field(int column) {
+        return fields.get(column);
+    }
+
+    /** The field key of each column, null for an unused one. */
+    public List<@Nullable String> fieldKeys() {
+        return fields.stream().<@Nullable String>map(it -> it == null ? null : it.key()).toList();
+    }
+
+    public List<Integer> columns(String field) {
+        return Collections.unmodifiableList(columnsByField.getOrDefault(field, List.of()));
+    }
+
+    public boolean has(String field) {
+        return columnsByField.containsKey(field);
+    }
+
+    /** The heading of the field's first column; empty if it has no column. */
+    public String heading(String field) {
+        return has(field) ? sheet.header().get(columns(field).get(0)) : "";
+    }
+
+    /** The cell in the field's first column; empty if it has no column. */
+    public Cell cell(Sheet.Line line, String field) {
+        return has(field) ? line.typed(columns(field).get(0)) : Cell.EMPTY;
+    }
+
+    /** The reader for the numbers of a field. */
+    public NumberColumn numbers(String field) {
+        return numbers.computeIfAbsent(field, it -> NumberColumn.of(cells(columns(it)), answer(Answers.DECIMAL, columns(it), DecimalSign.class)));
+    }
+
+    /** The reader for the dates of a field. */
+    public DateColumn dates(String field) {
+        return dates.computeIfAbsent(field, it -> dates(dateColumns(it), heading(it), cells(dateColumns(it))));
+    }
+
+    /** A sheet with one row is a filled-in form, whose dates are decided together. */
+    private List<Integer> dateColumns(String field) {
+        return sheet.lines().size() > 1
+                ? columns(field)
+                : target.fields().stream()
+                        .filter(it -> it.type() == ImportField.Type.DATE || it.key().equals(field))
+                        .flatMap(it -> columns(it.key()).stream())
+                        .sorted()
+                        .toList();
+    }
+
+    /** The reader for dates that an importer assembles from several columns or from their headings. */
+    public DateColumn dates(List<Integer> columns, String heading, List<Cell> cells) {
+        return DateColumn.of(
+                heading, cells, answer(Answers.DATE_ORDER, columns, DateOrder.class), answer(Answers.PERIOD_KIND, columns, PeriodKind.class));
+    }
+
+    public List<Question> dateQuestions(List<Integer> columns, DateColumn reader) {
+        return Stream.concat(
+                        question(Answers.DATE_ORDER, "DATE_ORDER_ASSUMED", columns, reader.order()),
+                        question(Answers.PERIOD_KIND, "PERIOD_KIND_ASSUMED", columns, reader.periodKind()))
+                .toList();
+    }
+
+    /** The columns that have data but no field. */
+    public List<Integer> unusedColumns() {
+        return IntStream.range(0, fields.size()).filter(it -> field(it) == null && hasData(it)).boxed().toList();
+    }
+
+    boolean hasData(int column) {
+        return sheet.lines().stream().anyMatch(it -> !it.cell(column).isEmpty());
+    }
+
+    /** The key of the answer that assigns a field to the column. */
+    String columnKey(int column) {
+        return key("column", column);
+    }
+
+    /** Names columns by heading and letter: "Meta (C), Avance (D)". */
+    public String names(List<Integer> columns) {
+        return columns.stream().map(this::name).collect(Collectors.joining(", "));
+    }
+
+    /** Like {@link #names}, but only the first and the last of many. */
+    String span(List<Integer> columns) {
+        return columns.size() <= ColumnGroup.MAX_LISTED
+                ? names(columns)
+                : name(columns.get(0)) + " … " + name(columns.get(columns.size() - 1));
+    }
+
+    private String name(int column) {
+        String heading = ColumnGroup.shorten(sheet.header().get(column));
+        return heading.isEmpty() ? Sheet.letter(column) : heading + " (" + Sheet.letter(column) + ")";
+    }
+
+    Stream<Question> conventionQuestions() {
+        return target.fields().stream().filter(it -> has(it.key())).flatMap(it -> switch (it.type()) {
+            case TEXT -> Stream.empty();
+            case NUMBER -> question(Answers.DECIMAL, "DECIMAL_ASSUMED", columns(it.key()), numbers(it.key()).decimal());
+            case DATE -> dateQuestions(dateColumns(it.key()), dates(it.key())).stream();
+        }).distinct();
+    }
+
+    /** Required fields without a column, and single fields with several. */
+    List<Message> problems() {
+        List<Message> problems = new ArrayList<>();
+        for (ImportField field : target.fields()) {
+            List<Integer> columns = columns(field.key());
+            if (columns.isEmpty() && field.required()) {
+                problems.add(Message.of("import.problem.missing", field.label()));
+            } else if (columns.size() > 1 && !field.repeatable()) {
+                problems.add(Message.of("import.problem.repeated", field.label(), names(columns)));
+            }
+        }
+        return problems;
+    }
+
+    private <C extends Enum<C>> Stream<Question> question(String name, String code, List<Integer> columns, Convention<C> convention) {
+        if (convention.example().isEmpty() || convention.basis() == Convention.Basis.SETTLED) {
+            return Stream.empty();
+        }
+        Map<C, String> readings = convention.readings(LocaleContextHolder.getLocale());
+        Function<C, Message> label = it -> Message.of("import.reading." + it.name(), readings.getOrDefault(it, convention.example()));
+        Message assumption = Message.of("import.warning.assumed", span(columns), convention.example(), label.apply(convention.value()));
+        return Stream.of(new Question(
+                key(name, columns.get(0)),
+                Message.of("import.question", span(columns), convention.example()),
+                readings.keySet().stream().sorted().map(it -> new Question.Option(it.name(), label.apply(it))).toList(),
+                convention.assumed() ? null : convention.value().name(),
+                Remark.of(code, assumption).inColumns(columns)));
+    }
+
+    /** The answer for one of the columns, or else the one for the whole file. */
+    private <E extends Enum<E>> @Nullable E answer(String name, List<Integer> columns, Class<E> type) {
+        return answers.get(columns.stream().map(it -> key(name, it)).filter(answers.values()::containsKey).findFirst().orElse(name), type);
+    }
+
+    private String key(String name, int column) {
+        return name + "." + keyPrefix + Sheet.letter(column);
+    }
+
+    private List<Cell> cells(List<Integer> columns) {
+        return columns.stream().flatMap(it -> sheet.column(it).stream()).filter(it -> !it.blank()).toList();
+    }
+}

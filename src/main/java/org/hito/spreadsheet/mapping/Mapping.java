@@ -1,0 +1,177 @@
+package org.hito.spreadsheet.mapping;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hito.platform.BadInput;
+import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.table.Sheet;
+import org.hito.spreadsheet.table.Workbook;
+import org.springframework.context.MessageSource;
+
+/** How the sheets and columns of an upload are understood, and what is still open. It uses no database. */
+public final class Mapping {
+
+    /**
+     * One of the sheets of an importer with several targets.
+     *
+     * @param key of the answer that assigns its target
+     * @param target its key; empty for an unused sheet
+     */
+    public record SheetChoice(String key, String name, String target) {}
+
+    private final ImportSchema schema;
+    private final List<Workbook> workbooks;
+    private final Answers answers;
+    private final List<MappedSheet> sheets = new ArrayList<>();
+    private final List<SheetChoice> choices = new ArrayList<>();
+    private final Map<MappedSheet, List<Question>> questions = new HashMap<>();
+
+    private Mapping(ImportSchema schema, List<Workbook> workbooks, Answers answers) {
+        this.schema = schema;
+        this.workbooks = workbooks;
+        this.answers = answers;
+    }
+
+    public static Mapping of(ImportSchema schema, List<Workbook> workbooks, Answers answers) {
+        Mapping mapping = new Mapping(schema, workbooks, answers);
+        if (mapping.singleSheet()) {
+            Sheet sheet = schema.sheet(workbooks.get(0), answers.get(Answers.SHEET), answers.headingRow());
+            mapping.sheets.add(new MappedSheet(sheet, schema.targets().get(0), schema, answers, ""));
+        } else {
+            workbooks.forEach(it -> schema.sheets(it).forEach(mapping::assignTarget));
+        }
+        return mapping;
+    }
+
+    private void assignTarget(Sheet sheet) {
+        int number = choices.size() + 1;
+        String key = Answers.SHEET + "." + number;
+        String chosen = answers.values().getOrDefault(key, schema.proposeTarget(sheet).map(ImportTarget::key).orElse(""));
+        choices.add(new SheetChoice(key, sheet.name(), chosen));
+        if (!chosen.isEmpty()) {
+            ImportTarget target = schema.targets().stream()
+                    .filter(it -> it.key().equals(chosen))
+                    .findFirst()
+                    .orElseThrow(() -> Answers.invalid(key, chosen, schema.targets().stream().map(ImportTarget::key)));
+            sheets.add(new MappedSheet(sheet, target, schema, answers, number + "."));
+        }
+    }
+
+    /** The same files with further answers. */
+    public Mapping with(Answers more) {
+        return of(schema, workbooks, answers.with(more));
+    }
+
+    public ImportSchema schema() {
+        return schema;
+    }
+
+    public Answers answers() {
+        return answers;
+    }
+
+    public boolean singleSheet() {
+        return schema.targets().size() == 1;
+    }
+
+    /** The sheets that are used. */
+    public List<MappedSheet> sheets() {
+        return List.copyOf(sheets);
+    }
+
+    /** The sheet of an importer with one target. */
+    public MappedSheet sheet() {
+        return sheets.get(0);
+    }
+
+    public List<String> sheetNames() {
+        return workbooks.stream().flatMap(it -> it.names().stream()).toList();
+    }
+
+    public List<SheetChoice> sheetChoices() {
+        return List.copyOf(choices);
+    }
+
+    public List<Question> questions(MappedSheet sheet) {
+        return questions.computeIfAbsent(sheet, it -> Stream.concat(schema.questions(it).stream(), it.conventionQuestions()).toList());
+    }
+
+    public List<Question> openQuestions() {
+        return sheets.stream().flatMap(it -> questions(it).stream()).filter(Question::open).toList();
+    }
+
+    /** What must be corrected in the choice of sheets and columns. */
+    public List<Message> problems() {
+        if (sheets.isEmpty()) {
+            return List.of(Message.of("import.problem.no-sheet"));
+        }
+        if (sheets.stream().allMatch(it -> it.sheet().lines().isEmpty())) {
+            return List.of(Message.of("problem.sheet-no-lines"));
+        }
+        return sheets.stream()
+                .flatMap(sheet -> Stream.concat(sheet.problems().stream(), schema.problems(sheet).stream())
+                        .map(it -> singleSheet() ? it : Message.of("import.in-sheet", sheet.sheet().name(), it)))
+                .toList();
+    }
+
+    /** Whether the file can be read without any assumption. */
+    public boolean settled() {
+        return problems().isEmpty() && openQuestions().isEmpty();
+    }
+
+    /** Throws a {@link BadInput} that lists the {@link #problems}, if there are any. */
+    public void requireValid(MessageSource texts) {
+        List<String> problems = problems().stream().map(it -> it.in(texts)).toList();
+        if (!problems.isEmpty()) {
+            throw new BadInput("problem.import-columns", String.join(" ", problems));
+        }
+    }
+
+    /** The sheets and rows that were left out or repaired. */
+    public List<Remark> leftOut() {
+        List<Remark> remarks = new ArrayList<>();
+        for (MappedSheet mapped : sheets) {
+            Remark.ofLeftOut(mapped.sheet().left()).forEach(it -> remarks.add(it.inSheet(mapped.sheet().name())));
+        }
+        if (!singleSheet()) {
+            remarks.addAll(Remark.ofLeftOut(Stream.concat(
+                            choices.stream().filter(it -> it.target().isEmpty()).map(it -> new LeftOut(LeftOut.Kind.SHEET, 0, it.name())),
+                            workbooks.stream().flatMap(it -> it.hiddenSheets().stream()))
+                    .toList()));
+        }
+        return remarks;
+    }
+
+    /** Every assumption, every open question and everything that is not used. */
+    public List<Remark> remarks() {
+        List<Remark> remarks = new ArrayList<>();
+        for (MappedSheet mapped : sheets) {
+            Stream.concat(questions(mapped).stream().filter(Question::open).map(Question::unanswered), unusedColumns(mapped))
+                    .forEach(it -> remarks.add(it.inSheet(mapped.sheet().name())));
+        }
+        remarks.addAll(leftOut());
+        return remarks;
+    }
+
+    public List<ImportWarning> warnings(MessageSource texts) {
+        return remarks().stream().map(it -> it.in(texts)).toList();
+    }
+
+    private static Stream<Remark> unusedColumns(MappedSheet mapped) {
+        List<String> header = mapped.sheet().header();
+        List<Integer> empty = IntStream.range(0, header.size())
+                .filter(it -> mapped.field(it) == null && !header.get(it).isEmpty() && !mapped.hasData(it))
+                .boxed()
+                .toList();
+        return Stream.of(aboutColumns("UNUSED_COLUMN", mapped, mapped.unusedColumns()), aboutColumns("EMPTY_COLUMN", mapped, empty))
+                .filter(it -> !it.columns().isEmpty());
+    }
+
+    private static Remark aboutColumns(String code, MappedSheet mapped, List<Integer> columns) {
+        return Remark.of(code, Message.of("import.warning." + code, mapped.names(columns))).inColumns(columns);
+    }
+}

@@ -1,0 +1,38 @@
+package org.hito.spreadsheet.mapping;
+
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Something that the file does not settle. It stays in the list once it is answered, so that the answer can be changed.
+ *
+ * @param key of the answer in {@link Answers}
+ * @param assumption the reading that the API uses without an answer; null if there is none
+ */
+public record Question(String key, Message text, List<Option> options, @Nullable String answer, @Nullable Remark assumption) {
+
+    public record Option(String value, Message label) {
+
+        public static Option of(Enum<?> constant) {
+            return new Option(constant.name(), Message.of(constant));
+        }
+    }
+
+    public static Question of(String key, Message text, List<Option> options, Answers answers) {
+        return new Question(key, text, options, answers.get(key), null);
+    }
+
+    public Optional<Option> chosen() {
+        return options.stream().filter(it -> it.value().equals(answer)).findFirst();
+    }
+
+    public boolean open() {
+        return chosen().isEmpty();
+    }
+
+    /** The warning for a caller who has not answered. */
+    Remark unanswered() {
+        return (assumption == null ? Remark.of("QUESTION_OPEN", text) : assumption).answeredBy(this);
+    }
+}

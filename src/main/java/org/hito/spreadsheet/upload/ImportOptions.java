@@ -1,0 +1,45 @@
+package org.hito.spreadsheet.upload;
+
+import io.swagger.v3.oas.annotations.Parameter;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.hito.form.typed.DateOrder;
+import org.hito.form.typed.DecimalSign;
+import org.hito.form.typed.PeriodKind;
+import org.hito.platform.BadInput;
+import org.hito.spreadsheet.mapping.Answers;
+import org.jspecify.annotations.Nullable;
+
+/** The optional parameters that the API of every importer takes. */
+public record ImportOptions(
+        @Parameter(description = "The decimal sign of numbers that are written as text") @Nullable DecimalSign decimal,
+        @Parameter(description = "The order of day and month in dates that are written as text") @Nullable DateOrder dateOrder,
+        @Parameter(description = "What the number in a period such as 2025-2 counts") @Nullable PeriodKind periodKind,
+        @Parameter(description = "The sheet to read, by name or by position from 1") @Nullable String sheet,
+        @Parameter(description = "The number of the first heading row, or 0 if there is none") @Nullable Integer headingRow,
+        @Parameter(description = "Answers as key:value, such as decimal.C:POINT or column.D:VALUE. Warnings name the keys")
+                @Nullable List<String> answer) {
+
+    private static final Pattern ANSWER = Pattern.compile("([\\w.]+)[:=](\\P{Cntrl}*)");
+
+    public Answers toAnswers() {
+        Map<String, String> single = new HashMap<>();
+        for (String pair : Objects.requireNonNullElse(answer, List.<String>of())) {
+            Matcher parts = ANSWER.matcher(pair);
+            if (!parts.matches()) {
+                throw new BadInput("problem.import-answer-format", pair);
+            }
+            single.put(parts.group(1), parts.group(2));
+        }
+        return new Answers(single)
+                .with(Answers.DECIMAL, decimal)
+                .with(Answers.DATE_ORDER, dateOrder)
+                .with(Answers.PERIOD_KIND, periodKind)
+                .with(Answers.SHEET, sheet == null || sheet.isBlank() ? null : sheet)
+                .with(Answers.HEADING_ROW, headingRow);
+    }
+}

@@ -1,0 +1,67 @@
+package org.hito.spreadsheet.upload;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.PlainName;
+import org.hito.platform.Sha256;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.Mapping;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Remembers how a user assigned the columns, for their next file with the same headings. The decimal sign and the date order are never
+ * remembered, because equal headings say nothing about the program that saved a file.
+ */
+@Component
+class RememberedLayouts {
+
+    private final JdbcClient jdbc;
+    private final JsonMapper json;
+    private final CurrentActor actor;
+
+    RememberedLayouts(JdbcClient jdbc, JsonMapper json, CurrentActor actor) {
+        this.jdbc = jdbc;
+        this.json = json;
+        this.actor = actor;
+    }
+
+    /** Ignores a layout with a field that the importer no longer offers. */
+    Optional<Answers> find(Importer importer, Mapping mapping) {
+        return key(mapping)
+                .flatMap(key -> jdbc.sql("SELECT answers FROM spreadsheet_layout WHERE person = ? AND importer = ? AND headings = ?")
+                        .params(actor.person(), importer.name(), key)
+                        .query((row, n) -> json.readValue(row.getString("answers"), Answers.class))
+                        .optional())
+                .filter(answers -> answers.columns().orElse(List.of()).stream()
+                        .allMatch(it -> it.isEmpty() || mapping.sheet().target().field(it).isPresent()));
+    }
+
+    void remember(Importer importer, Mapping mapping) {
+        key(mapping).ifPresent(key -> jdbc.sql(
+                        """
+                        INSERT INTO spreadsheet_layout (person, importer, headings, answers) VALUES (?, ?, ?, ?)
+                        ON CONFLICT (person, importer, headings) DO UPDATE SET answers = excluded.answers
+                        """)
+                .params(actor.person(), importer.name(), key, json.writeValueAsString(layout(mapping)))
+                .update());
+    }
+
+    private static Answers layout(Mapping mapping) {
+        Map<String, String> lasting = new HashMap<>(mapping.answers().values());
+        lasting.keySet().retainAll(mapping.schema().rememberedQuestions());
+        return new Answers(lasting).withColumns(mapping.sheet().fieldKeys());
+    }
+
+    private static Optional<String> key(Mapping mapping) {
+        if (!mapping.singleSheet() || mapping.sheet().sheet().headingRow() == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(Sha256.hex(mapping.sheet().sheet().header().stream().map(PlainName::of).collect(Collectors.joining("\n"))));
+    }
+}

@@ -1,0 +1,19 @@
+package org.hito.spreadsheet.upload;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.spreadsheet.mapping.Mapping;
+import org.jspecify.annotations.Nullable;
+
+/** Uploaded files and how they are understood. */
+public record Upload(UUID id, @Nullable UUID scope, List<UploadedFile> files, Mapping mapping) {
+
+    public String fileName() {
+        return UploadedFile.names(files);
+    }
+
+    /** The path of the page where the columns are corrected. */
+    public static String columnsPath(UUID id) {
+        return "/imports/" + id;
+    }
+}

@@ -1,0 +1,38 @@
+package org.hito.spreadsheet.upload;
+
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.hito.platform.ProblemException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.ui.Model;
+
+/** Handles the form of the fragment {@code import/parts :: upload} for an importer's controller. */
+@Component
+public class UploadForm {
+
+    private final Imports imports;
+
+    UploadForm(Imports imports) {
+        this.imports = imports;
+    }
+
+    /**
+     * Redirects to the next step, or shows the upload page again with the reason for the rejection.
+     *
+     * @param uploadPage checks the permission, fills the model and returns the name of the view
+     */
+    public String submit(
+            Importer importer, @Nullable UUID scope, Supplier<List<UploadedFile>> files, Model model, HttpServletResponse response, Supplier<String> uploadPage) {
+        try {
+            return "redirect:" + imports.start(importer, scope, files.get());
+        } catch (ProblemException rejection) {
+            String view = uploadPage.get();
+            response.setStatus(rejection.status().value());
+            model.addAttribute("rejection", rejection);
+            return view;
+        }
+    }
+}

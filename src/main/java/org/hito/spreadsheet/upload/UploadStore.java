@@ -1,0 +1,125 @@
+package org.hito.spreadsheet.upload;
+
+import java.sql.Timestamp;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.NotFound;
+import org.hito.platform.scheduling.OnTheHour;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.MappingSummary;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Stores each user's latest upload for each importer and scope. Only that user can read it. */
+@Component
+public class UploadStore {
+
+    private static final Duration RETENTION = Duration.ofDays(7);
+
+    record Stored(@Nullable UUID scope, Answers answers) {}
+
+    private final JdbcClient jdbc;
+    private final JsonMapper json;
+    private final CurrentActor actor;
+    private final Clock clock;
+
+    UploadStore(JdbcClient jdbc, JsonMapper json, CurrentActor actor, Clock clock) {
+        this.jdbc = jdbc;
+        this.json = json;
+        this.actor = actor;
+        this.clock = clock;
+    }
+
+    void add(Importer importer, Upload upload) {
+        jdbc.sql("DELETE FROM spreadsheet_upload WHERE person = ? AND importer = ? AND scope IS NOT DISTINCT FROM CAST(? AS uuid)")
+                .params(actor.person(), importer.name())
+                .param(upload.scope())
+                .update();
+        jdbc.sql("INSERT INTO spreadsheet_upload (id, person, importer, at, answers, summary, scope) VALUES (?, ?, ?, ?, ?, ?, ?)")
+                .params(upload.id(), actor.person(), importer.name(), Timestamp.from(clock.instant()), answersJson(upload), summaryJson(upload))
+                .param(upload.scope())
+                .update();
+        List<UploadedFile> files = upload.files();
+        jdbc.sql("INSERT INTO spreadsheet_upload_file (upload, position, name, content) VALUES :rows")
+                .param("rows", IntStream.range(0, files.size())
+                        .mapToObj(it -> new Object[] {upload.id(), it, files.get(it).name(), files.get(it).content()})
+                        .toList())
+                .update();
+    }
+
+    void update(Upload upload) {
+        int updated = jdbc.sql("UPDATE spreadsheet_upload SET answers = ?, summary = ? WHERE id = ?")
+                .params(answersJson(upload), summaryJson(upload), upload.id())
+                .update();
+        if (updated == 0) {
+            throw notFound();
+        }
+    }
+
+    Stored get(Importer importer, UUID id) {
+        return jdbc.sql("SELECT scope, answers FROM spreadsheet_upload WHERE id = ? AND person = ? AND importer = ?")
+                .params(id, actor.person(), importer.name())
+                .query((row, n) -> new Stored(row.getObject("scope", UUID.class), json.readValue(row.getString("answers"), Answers.class)))
+                .optional()
+                .orElseThrow(UploadStore::notFound);
+    }
+
+    List<UploadedFile> files(UUID id) {
+        return jdbc.sql("SELECT name, content FROM spreadsheet_upload_file WHERE upload = ? ORDER BY position")
+                .param(id)
+                .query((row, n) -> new UploadedFile(row.getString("name"), row.getBytes("content")))
+                .list();
+    }
+
+    /** The name of the importer that an upload belongs to. */
+    public String importer(UUID id) {
+        return jdbc.sql("SELECT importer FROM spreadsheet_upload WHERE id = ? AND person = ?")
+                .params(id, actor.person())
+                .query(String.class)
+                .optional()
+                .orElseThrow(UploadStore::notFound);
+    }
+
+    /** Empty if the upload is gone, or if an earlier version stored it. */
+    public Optional<MappingSummary> summary(@Nullable UUID id) {
+        return jdbc.sql("SELECT summary FROM spreadsheet_upload WHERE id = ? AND person = ? AND summary IS NOT NULL")
+                .param(id)
+                .param(actor.person())
+                .query((row, n) -> json.readValue(row.getString("summary"), MappingSummary.class))
+                .optional();
+    }
+
+    /** Returns whether the upload existed. Of two concurrent confirmations, only one gets true. */
+    public boolean delete(@Nullable UUID id) {
+        return jdbc.sql("DELETE FROM spreadsheet_upload WHERE id = ? AND person = ?").param(id).param(actor.person()).update() > 0;
+    }
+
+    /** Deletes the uploads of all users. An erasure needs this, because any file may name the erased person. */
+    public void deleteAll() {
+        jdbc.sql("DELETE FROM spreadsheet_upload").update();
+    }
+
+    @OnTheHour
+    public void deleteExpired() {
+        jdbc.sql("DELETE FROM spreadsheet_upload WHERE at < ?").param(Timestamp.from(clock.instant().minus(RETENTION))).update();
+    }
+
+    private String answersJson(Upload upload) {
+        return json.writeValueAsString(upload.mapping().answers());
+    }
+
+    private String summaryJson(Upload upload) {
+        return json.writeValueAsString(MappingSummary.of(upload.mapping()));
+    }
+
+    private static NotFound notFound() {
+        return new NotFound("problem.import-not-found");
+    }
+}
