@@ -84,7 +84,7 @@ public final class TypedQuantity {
     }
 
     private static List<String> words(String prefix, String suffix, List<String> unit) {
-        return words(prefix + " " + (isMoney(unit) ? suffix.replaceFirst("^ *MM?\\b", "millones") : suffix));
+        return words(prefix + " " + (isMoney(unit) ? suffix.replaceFirst("^ *MM?\\b(?!/[Cc])", "millones") : suffix));
     }
 
     private static List<String> words(String text) {
