@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.BadInput;
@@ -50,6 +51,17 @@ public record Answers(Map<String, String> values) {
     /** The field key of each column from the left, empty for an unused one. */
     public Optional<List<String>> columns() {
         return Optional.ofNullable(get(COLUMNS)).map(it -> List.of(it.split(",", -1)));
+    }
+
+    public Answers only(Predicate<String> keys) {
+        Map<String, String> kept = new HashMap<>(values);
+        kept.keySet().removeIf(keys.negate());
+        return new Answers(kept);
+    }
+
+    /** The answers that select sheets and their heading row. */
+    public Answers aboutSheets() {
+        return only(key -> key.startsWith(SHEET) || key.equals(HEADING_ROW));
     }
 
     public @Nullable String get(String key) {

@@ -131,7 +131,11 @@ public final class Mapping {
         }
     }
 
-    /** The sheets and rows that were left out or repaired. */
+    /** The warnings about sheets and rows that were left out or repaired. */
+    public List<ImportWarning> leftOutWarnings(MessageSource texts) {
+        return leftOut().stream().map(it -> it.in(texts)).toList();
+    }
+
     public List<Remark> leftOut() {
         List<Remark> remarks = new ArrayList<>();
         for (MappedSheet mapped : sheets) {

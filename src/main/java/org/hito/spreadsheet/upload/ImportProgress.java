@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** The progress of each user's running import. It is held in memory, because the import's transaction is not committed yet. */
-@Component
+@Component("runningImports")
 public class ImportProgress {
 
     private static final int BATCH = 1_000;

@@ -1,8 +1,6 @@
 package org.hito.spreadsheet.upload;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.hito.platform.CurrentActor;
@@ -53,9 +51,7 @@ class RememberedLayouts {
     }
 
     private static Answers layout(Mapping mapping) {
-        Map<String, String> lasting = new HashMap<>(mapping.answers().values());
-        lasting.keySet().retainAll(mapping.schema().rememberedQuestions());
-        return new Answers(lasting).withColumns(mapping.sheet().fieldKeys());
+        return mapping.answers().only(mapping.schema().rememberedQuestions()::contains).withColumns(mapping.sheet().fieldKeys());
     }
 
     private static Optional<String> key(Mapping mapping) {

@@ -14,6 +14,6 @@ public record Upload(UUID id, @Nullable UUID scope, List<UploadedFile> files, Ma
 
     /** The path of the page where the columns are corrected. */
     public static String columnsPath(UUID id) {
-        return "/imports/" + id;
+        return "/imports/columns/" + id;
     }
 }
