@@ -24,6 +24,8 @@ import org.springframework.context.i18n.LocaleContextHolder;
 /** A sheet whose columns are assigned to the fields of a target. Columns are counted from 0. */
 public final class MappedSheet {
 
+    private static final String COLUMN = "column";
+
     private final Sheet sheet;
     private final ImportTarget target;
     private final Answers answers;
@@ -141,7 +143,13 @@ public final class MappedSheet {
 
     /** The key of the answer that assigns a field to the column. */
     String columnKey(int column) {
-        return key("column", column);
+        return key(COLUMN, column);
+    }
+
+    /** The keys of all answers about single columns. */
+    Stream<String> answerKeys() {
+        return Stream.of(COLUMN, Answers.DECIMAL, Answers.DATE_ORDER, Answers.PERIOD_KIND)
+                .flatMap(name -> IntStream.range(0, fields.size()).mapToObj(it -> key(name, it)));
     }
 
     /** Names columns by heading and letter: "Meta (C), Avance (D)". */

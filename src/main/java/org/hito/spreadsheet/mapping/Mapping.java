@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.platform.BadInput;
@@ -158,7 +160,19 @@ public final class Mapping {
                     .forEach(it -> remarks.add(it.inSheet(mapped.sheet().name())));
         }
         remarks.addAll(leftOut());
+        unknownAnswers().forEach(it -> remarks.add(Remark.of("UNKNOWN_ANSWER", Message.of("import.warning.UNKNOWN_ANSWER", it))));
         return remarks;
+    }
+
+    /** The keys of answers about a column or a sheet that does not exist. */
+    private Set<String> unknownAnswers() {
+        Set<String> keys = new TreeSet<>(answers.only(it -> it.contains(".")).values().keySet());
+        choices.forEach(it -> keys.remove(it.key()));
+        for (MappedSheet mapped : sheets) {
+            mapped.answerKeys().forEach(keys::remove);
+            questions(mapped).forEach(it -> keys.remove(it.key()));
+        }
+        return keys;
     }
 
     public List<ImportWarning> warnings(MessageSource texts) {
