@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.hito.platform.BadInput;
@@ -21,6 +22,9 @@ import org.springframework.transaction.support.TransactionTemplate;
 public class Imports {
 
     private static final int MAX_FILES = 20;
+
+    /** Bounds the memory for parsing stored files, which the limit on simultaneous uploads does not cover. */
+    private final Semaphore parsers = new Semaphore(2, true);
 
     private final SheetReader reader;
     private final UploadStore store;
@@ -82,7 +86,12 @@ public class Imports {
         UploadStore.Stored stored = store.get(importer, id);
         ImportSchema schema = importer.authorisedSchema(stored.scope());
         List<UploadedFile> files = store.files(id);
-        return new Upload(id, stored.scope(), files, map(schema, files, answers == null ? stored.answers() : answers));
+        parsers.acquireUninterruptibly();
+        try {
+            return new Upload(id, stored.scope(), files, map(schema, files, answers == null ? stored.answers() : answers));
+        } finally {
+            parsers.release();
+        }
     }
 
     /** Stores the answers of a settled upload, remembers its columns and returns the path of its preview. */
