@@ -45,7 +45,8 @@
     <fastexcel.version>0.20.2</fastexcel.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <commons-csv.version>1.14.1</commons-csv.version>
+    <poi.version>5.5.1</poi.version>
+    <aalto.version>1.4.0</aalto.version>
     <openhtmltopdf.version>1.1.65</openhtmltopdf.version>
     <greenmail.version>2.1.13</greenmail.version>
     <verapdf.version>1.28.1</verapdf.version>
@@ -255,9 +256,14 @@
       <version>${commons-compress.version}</version>
     </dependency>
     <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-csv</artifactId>
-      <version>${commons-csv.version}</version>
+      <groupId>org.apache.poi</groupId>
+      <artifactId>poi</artifactId>
+      <version>${poi.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml</groupId>
+      <artifactId>aalto-xml</artifactId>
+      <version>${aalto.version}</version>
     </dependency>
     <dependency>
       <groupId>org.dhatim</groupId>
@@ -268,6 +274,7 @@
       <groupId>org.dhatim</groupId>
       <artifactId>fastexcel-reader</artifactId>
       <version>${fastexcel.version}</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

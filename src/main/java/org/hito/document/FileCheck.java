@@ -41,7 +41,7 @@ public class FileCheck {
     private static final String HTML = "<html";
     private static final String SCRIPT = "<script";
     private static final List<String> MARKERS =
-            Stream.concat(ACTS.stream(), Stream.of(EMBEDDED, TEST_VIRUS, NUL)).toList();
+            Stream.of(ACTS.stream(), Stream.of(EMBEDDED, TEST_VIRUS, NUL), Stream.of(FileType.values()).flatMap(it -> it.marker().stream())).flatMap(it -> it).toList();
 
     private static final Set<String> OLD_OFFICE = Set.of("doc", "xls", "ppt");
     private static final Set<String> WITH_MACROS = Set.of("docm", "xlsm", "pptm", "xlsb");
@@ -58,8 +58,8 @@ public class FileCheck {
                 throw new BadInput("problem.file-empty");
             }
             String name = UploadDocument.safe(fileName);
-            return new CheckedFile(
-                    name, check(name, content).mediaType, size, HexFormat.of().formatHex(digest.digest()), content);
+            FileType type = check(name, content);
+            return new CheckedFile(UploadDocument.safe(type.withExtension(name)), type.mediaType, size, HexFormat.of().formatHex(digest.digest()), content);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -74,13 +74,27 @@ public class FileCheck {
         if (OLD_OFFICE.contains(extension)) {
             throw new WrongFileType(OldOffice.REFUSED, name);
         }
-        FileType named = FileType.ofName(name).orElseThrow(() -> new WrongFileType("problem.file-type", name));
         TextScan bytes = TextScan.ofBytes(content, MARKERS, List.of(HTML, SCRIPT));
+        FileType named = (FileType.hasExtension(name) ? FileType.ofName(name) : detect(bytes))
+                .orElseThrow(() -> new WrongFileType("problem.file-type", name));
         FileType type = named.image() ? image(bytes).orElse(named) : named;
         wrong(name, type, content, bytes).ifPresent(reason -> {
             throw new WrongFileType(reason, name);
         });
         return type;
+    }
+
+    /** The type of a file whose name has no extension. Any script would pass as plain text, so text is not detected. */
+    private Optional<FileType> detect(TextScan bytes) {
+        if (bytes.head().startsWith("%PDF-")) {
+            return Optional.of(FileType.PDF);
+        }
+        if (!bytes.head().startsWith("PK")) {
+            return image(bytes);
+        }
+        return Arrays.stream(FileType.values())
+                .filter(it -> it.marker().filter(bytes::contains).isPresent())
+                .findFirst();
     }
 
     /** Telephones and messengers call a photograph by another one's name. */

@@ -47,6 +47,21 @@ enum FileType {
         return name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
     }
 
+    /** The end of "Photo 10.32.15" or "Minutes no. 4" is not an extension. */
+    static boolean hasExtension(String name) {
+        return name.contains(".") && extension(name).matches("\\d*[a-z][a-z\\d]*");
+    }
+
+    /** Adds an extension to a name that has none, so that the downloaded file opens. */
+    String withExtension(String name) {
+        return hasExtension(name) ? name : name + "." + extensions.get(0);
+    }
+
+    /** Text that an office file of this type stores uncompressed: its media type or the name of its main part. */
+    Optional<String> marker() {
+        return Optional.ofNullable(OfficePackage.OPEN_DOCUMENT.equals(main) ? mediaType : main);
+    }
+
     boolean image() {
         return mediaType.startsWith("image/");
     }

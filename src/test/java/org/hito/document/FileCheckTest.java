@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.io.ByteArrayResource;
+import org.springframework.core.io.ClassPathResource;
 
 /** A file is what it holds, not what it is called. */
 class FileCheckTest {
@@ -28,6 +29,21 @@ class FileCheckTest {
     private static final String PDF = "%PDF-1.4\n1 0 obj<</Type/Catalog>>endobj\ntrailer<</Root 1 0 R>>\n%%EOF\n";
 
     private final FileCheck check = new FileCheck();
+
+    @Test
+    void the_content_decides_the_type_of_a_file_without_an_extension() {
+        assertThat(acceptedName("photo-without-extension", "foto")).isEqualTo("foto.png");
+        assertThat(acceptedName("photo-without-extension", "Foto 10.32.15")).isEqualTo("Foto 10.32.15.png");
+        assertThat(acceptedName("hidden-row.xlsx", "lista")).isEqualTo("lista.xlsx");
+        assertThat(acceptedName("libreoffice.ods", "lista")).isEqualTo("lista.ods");
+        assertThat(check("acta", bytes(PDF))).isEqualTo(FileType.PDF);
+        refused("acta", PDF.replace("/Catalog", "/JavaScript"));
+        refused("acta", "echo hola");
+    }
+
+    private String acceptedName(String sample, String name) {
+        return check.accept(name, new ClassPathResource("spreadsheets/" + sample)).name();
+    }
 
     @Test
     void a_plain_pdf_is_taken() {

@@ -1,25 +1,40 @@
 package org.hito.spreadsheet.file;
 
-import java.util.ArrayList;
+import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.function.ToIntFunction;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
+import javax.xml.stream.XMLStreamException;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import org.apache.poi.poifs.filesystem.FileMagic;
+import org.attoparser.ParseException;
 import org.hito.platform.BadInput;
-import org.hito.platform.TooLarge;
-import org.hito.platform.file.WrongFileType;
-import org.hito.spreadsheet.table.Grid;
+import org.hito.platform.ProblemException;
+import org.hito.platform.file.OfficePackage;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.table.Workbook;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.io.ByteArrayResource;
 import org.springframework.stereotype.Component;
 
-/** Reads a file by what it is; the name only says what it should be. */
+/** Parses a spreadsheet. The content decides the format, because many programs export text or HTML as {@code .xls}. */
 @Component
 public class SheetReader {
 
     static final String BROKEN = "problem.sheet-content";
+    static final String MACROS = "problem.sheet-macros";
+    static final String LOCKED = "problem.sheet-locked";
+    static final String UNSUPPORTED = "problem.sheet-type";
 
-    /** The headings are in the first line that is not empty. */
+    private static final long MAX_UNPACKED = 64L << 20;
+    private static final Map<String, String> REASONS = Map.of(OfficePackage.MACROS, MACROS, OfficePackage.LOCKED, LOCKED);
+    private static final Pattern MARKUP = Pattern.compile("\\s*+<([?!]|[a-zA-Z][a-zA-Z0-9]*+[\\s>])");
+    private static final Pattern NOT_A_TABLE = Pattern.compile("MIME-Version:|\\s*+\\[?\\s*+\\{\\s*+\"");
+    private static final Pattern BINARY = Pattern.compile("\\x00|^[\\x01-\\x08]");
+
+    /** The first visible sheet. Its layout alone decides where the headings are. */
     public Sheet read(String name, byte[] content) {
         return read(name, content, row -> 0);
     }
@@ -33,15 +48,62 @@ public class SheetReader {
         if (content.length == 0) {
             throw new BadInput("problem.file-empty");
         }
-        return new Workbook((content[0] == 'P' && name.endsWith(".xlsx") ? XlsxSheet.all(name, content) : List.of(CsvSheet.read(name, content)))
-                .stream().filter(it -> !it.rows().isEmpty()).toList());
+        WorkbookBuilder book = new WorkbookBuilder(name);
+        try {
+            switch (FileMagic.valueOf(content)) {
+                case OOXML -> readArchive(name, content, book);
+                case OLE2 -> XlsParser.parse(content, book);
+                case BIFF2, BIFF3, BIFF4 -> throw book.rejected(XlsParser.TOO_OLD);
+                case PDF, RTF, PNG, JPEG, TIFF -> throw book.rejected(UNSUPPORTED);
+                default -> readText(name, CsvText.of(content), book);
+            }
+            return book.build();
+        } catch (ProblemException explained) {
+            throw explained;
+        } catch (IOException | XMLStreamException | ParseException | RuntimeException damaged) {
+            // the libraries report damaged input with many kinds of unchecked exception
+            LoggerFactory.getLogger(SheetReader.class).debug("Cannot parse a spreadsheet", damaged);
+            throw book.rejected(BROKEN);
+        }
     }
 
+    /** Cells that were copied from a spreadsheet or typed by hand. */
     public Workbook paste(String text) {
-        return open("", text.getBytes(java.nio.charset.StandardCharsets.UTF_8));
+        WorkbookBuilder book = new WorkbookBuilder("");
+        CsvParser.parsePasted(text, book.sheet("", false));
+        return book.build();
     }
 
-    static Grid sheet(Stream<Sheet.Line> lines, String name) {
-        return new Grid(name, false, lines.filter(it -> !it.blank()).toList(), List.of(), List.of());
+    private static void readText(String name, String text, WorkbookBuilder book) throws ParseException {
+        if (BINARY.matcher(text).find()) {
+            throw book.rejected(BROKEN);
+        }
+        if (NOT_A_TABLE.matcher(text).lookingAt()) {
+            throw book.rejected(UNSUPPORTED);
+        }
+        GridBuilder grid = book.sheet(name, false);
+        if (!MARKUP.matcher(text).lookingAt()) {
+            CsvParser.parse(text, grid);
+        } else if (!HtmlParser.parse(text, grid)) {
+            throw book.rejected(UNSUPPORTED);
+        }
+    }
+
+    private static void readArchive(String name, byte[] content, WorkbookBuilder book) throws IOException, XMLStreamException {
+        try (ZipFile zip = ZipFile.builder().setSeekableByteChannel(new SeekableInMemoryByteChannel(content)).get()) {
+            boolean excel = zip.getEntry(OfficePackage.WORKBOOK) != null;
+            String main = excel ? OfficePackage.WORKBOOK : OfficePackage.OPEN_DOCUMENT;
+            if (zip.getEntry(main) == null) {
+                throw book.rejected(zip.getEntry("encrypted-package") == null ? UNSUPPORTED : LOCKED);
+            }
+            OfficePackage.wrong(name, new ByteArrayResource(content), main, MAX_UNPACKED).ifPresent(reason -> {
+                throw book.rejected(REASONS.getOrDefault(reason, BROKEN));
+            });
+            if (excel) {
+                XlsxParser.parse(zip, book);
+            } else {
+                OdsParser.parse(zip, book);
+            }
+        }
     }
 }

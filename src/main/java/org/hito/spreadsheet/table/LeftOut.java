@@ -17,6 +17,8 @@ public record LeftOut(Kind kind, int line, String words) {
         SHEET,
         FOOTNOTE,
         REPEATED_HEADING,
+        /** The first row of a second table with other headings. Nothing is read from there on. */
+        OTHER_TABLE,
         HIDDEN_SHEET,
         /** Hidden, but read. */
         HIDDEN_ROW,

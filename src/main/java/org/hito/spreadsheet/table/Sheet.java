@@ -3,8 +3,10 @@ package org.hito.spreadsheet.table;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.platform.BadInput;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record Sheet(String name, List<String> header, List<Line> headingRows, List<Line> lines, List<LeftOut> left) {
 
     public static final int MAX_LINES = 50_000;
+    public static final int MAX_COLUMNS = 2_500;
 
     /** How many rows are searched for the headings. */
     public static final int MOST_TITLES = 30;
@@ -28,6 +31,7 @@ public record Sheet(String name, List<String> header, List<Line> headingRows, Li
     public static final class Line {
 
         private static final Cell.Type[] TYPES = Cell.Type.values();
+        private static final Pattern LINE_BREAK = Pattern.compile(" ?\\n\\s*");
 
         private final int number;
         private final String texts;
@@ -64,15 +68,52 @@ public record Sheet(String name, List<String> header, List<Line> headingRows, Li
             return ends.length;
         }
 
-        /** The text of a cell; empty beyond the end of the row. */
+        /** The text of a cell on one line; empty beyond the end of the row. */
         public String cell(int column) {
-            return column < width() ? texts.substring(column == 0 ? 0 : ends[column - 1], ends[column]) : "";
+            String text = multiline(column);
+            return text.indexOf('\n') < 0 ? text : LINE_BREAK.matcher(text).replaceAll(" ");
         }
 
+        /** The text of a cell with its line breaks. */
+        public String multiline(int column) {
+            return column < width() ? texts.substring(start(column), ends[column]) : "";
+        }
+
+        /** A cell with its text on one line. */
         public Cell typed(int column) {
-            return column < width()
-                    ? new Cell(cell(column), TYPES[types[column] / 2], types[column] % 2 == 1)
-                    : Cell.EMPTY;
+            return withType(column, cell(column));
+        }
+
+        /** A cell with its line breaks. */
+        public Cell stored(int column) {
+            return withType(column, multiline(column));
+        }
+
+        private Cell withType(int column, String text) {
+            return text.isEmpty() ? Cell.EMPTY : new Cell(text, TYPES[types[column] / 2], types[column] % 2 == 1);
+        }
+
+        private int start(int column) {
+            return column == 0 ? 0 : ends[column - 1];
+        }
+
+        /** Whether the cell is neither empty nor a copy. */
+        boolean hasOwnValue(int column) {
+            return column < width() && ends[column] > start(column) && types[column] % 2 == 0;
+        }
+
+        /** The first column that is not empty. */
+        int firstColumn() {
+            int column = 0;
+            while (column < width() && ends[column] == 0) {
+                column++;
+            }
+            return column;
+        }
+
+        /** This row with the other columns emptied. */
+        Line keeping(IntPredicate columns) {
+            return of(number, IntStream.range(0, width()).mapToObj(it -> columns.test(it) ? stored(it) : Cell.EMPTY).toList());
         }
 
         public List<String> cells() {
@@ -85,7 +126,7 @@ public record Sheet(String name, List<String> header, List<Line> headingRows, Li
 
         /** This row with its error cells emptied. */
         public Line withoutErrors() {
-            return of(number, typedCells().map(it -> CellError.is(it.text()) ? Cell.EMPTY : it).toList());
+            return keeping(it -> !CellError.is(cell(it)));
         }
 
         public boolean blank() {
@@ -94,12 +135,12 @@ public record Sheet(String name, List<String> header, List<Line> headingRows, Li
 
         /** The number of values. A merged range counts once. */
         long filled() {
-            return typedCells().filter(it -> !it.blank() && !it.copy()).count();
+            return IntStream.range(0, width()).filter(this::hasOwnValue).count();
         }
 
         /** The first text in the row. */
         public String words() {
-            return typedCells().filter(it -> !it.blank()).findFirst().orElse(Cell.EMPTY).text();
+            return cell(firstColumn());
         }
 
         /** The first text without its digits. */
@@ -134,16 +175,12 @@ public record Sheet(String name, List<String> header, List<Line> headingRows, Li
 
     /** Finds the table in one sheet. {@link Workbook#sheet} describes the parameters. */
     public static Sheet of(Grid grid, ToIntFunction<List<String>> known, @Nullable Integer headingRow) {
-        List<Line> all = grid.rows();
-        int top = IntStream.range(0, Math.min(all.size(), MOST_TITLES)).boxed()
-                .max(java.util.Comparator.comparingInt(i -> 2 * known.applyAsInt(all.get(i).cells()) + (all.get(i).filled() > 1 ? 1 : 0))).orElse(0);
-        return new Sheet(grid.name(), all.get(top).cells(), List.of(all.get(top)), all.subList(top + 1, all.size()),
-                all.subList(0, top).stream().map(it -> LeftOut.line(LeftOut.Kind.TITLE, it)).toList());
+        return new TableFinder(grid, known).find(headingRow);
     }
 
     /** The heading cells of a column from the top, without blanks. A cell that is merged downwards appears once. */
     public List<Cell> headingParts(int column) {
-        return List.of(headingRows.get(0).typed(column));
+        return Headings.parts(headingRows, column);
     }
 
     /** The number of the first heading row, or 0 if there is none. */

@@ -20,12 +20,13 @@ import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.hito.platform.TooLarge;
 import org.hito.platform.file.WrongFileType;
+import org.hito.spreadsheet.table.LeftOut;
 import org.hito.spreadsheet.table.Sheet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-class XlsxSheetTest {
+class XlsxParserTest {
 
     @TempDir
     Path folder;
@@ -96,9 +97,7 @@ class XlsxSheetTest {
 
         assertThat(bomb.length).isLessThan(1 << 20);
         assertTooLarge(bomb, "problem.file-unpacked", 64);
-        assertThatThrownBy(() -> read("Nombre;Tipo".getBytes(StandardCharsets.UTF_8)))
-                .isInstanceOf(WrongFileType.class);
-        assertThatThrownBy(() -> new SheetReader().read("hoja.xls", new byte[] {1}))
+        assertThatThrownBy(() -> new SheetReader().open("hoja.xls", new byte[] {1}))
                 .isInstanceOf(WrongFileType.class);
     }
 
@@ -109,15 +108,15 @@ class XlsxSheetTest {
             byte[] file = withCells(address);
             assertThatThrownBy(() -> read(file)).isInstanceOf(WrongFileType.class);
         }
-        assertTooLarge(withCells("<c><v>" + "9".repeat(5_000_000) + "</v></c>"), "problem.sheet-cell-length", 100);
+        assertTooLarge(withCells("<c><v>" + "9".repeat(5_000) + "</v></c>"), "problem.sheet-cell-length", 100);
         assertTooLarge(
                 withCells("<c t=\"str\"><v>" + "a".repeat(5_000_000) + "</v></c>"),
                 "problem.sheet-cell-length",
                 32_767);
         assertTooLarge(
-                withCells("</row>" + "<row><c r=\"ZZZ2\"/></row>".repeat(200_000) + "<row r=\"3\">"),
+                withCells("</row>" + "<row><c r=\"XFD2\"><v>1</v></c></row>".repeat(2_000) + "<row r=\"3\">"),
                 "problem.sheet-cells",
-                20_000_000);
+                6_000_000);
     }
 
     private static byte[] withCells(String cells) throws IOException {
@@ -134,15 +133,19 @@ class XlsxSheetTest {
     }
 
     @Test
-    void a_number_without_end_stays_short_and_a_long_text_is_cut() throws IOException {
-        String number = "<c r=\"D2\"><v>1E999999999</v></c><c r=\"A2\"";
-        String text = "<c r=\"D2\" t=\"str\"><v>" + "a".repeat(30_000) + "</v></c><c r=\"A2\"";
+    void a_number_out_of_range_is_an_error_and_a_long_text_stays_whole() throws IOException {
+        String text = "a".repeat(30_000);
+        byte[] file = withCells("<c r=\"D2\"><v>1E999999999</v></c><c t=\"str\"><v>" + text + "</v></c>");
 
-        for (String each : List.of(number, text)) {
-            byte[] file = patched(workbook(), "xl/worksheets/sheet2.xml", "<c r=\"A2\"", each);
-            assertThat(read(file).lines().get(0).cells()).hasSize(4).allSatisfy(it -> assertThat(it.length())
-                    .isLessThanOrEqualTo(2_000));
-        }
+        assertThat(read(file).lines().get(0).cells()).endsWith("#NUM!", text);
+    }
+
+    @Test
+    void a_formula_without_a_saved_result_is_an_error_and_is_named() throws IOException {
+        Sheet sheet = read(withCells("<c r=\"D2\"><f>1+1</f><v/></c>"));
+
+        assertThat(sheet.lines().get(0).cell(3)).isEqualTo("#N/A");
+        assertThat(sheet.left()).contains(new LeftOut(LeftOut.Kind.UNCALCULATED, 2, "Una"));
     }
 
     private static Sheet read(byte[] content) {

@@ -7,6 +7,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.hito.platform.BadInput;
 import org.hito.platform.TooLarge;
 import org.hito.platform.file.WrongFileType;
 import org.hito.platform.web.Csv;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class CsvSheetTest {
+class CsvParserTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "windows-1252", "UTF-16"})
@@ -32,11 +33,30 @@ class CsvSheetTest {
                 .containsExactly("Nombre", "NIT");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"\"a,b,c\";d\nx;1,5", "Lista, junio\na;b\nx;1,5", "a,b\nx,\"1,5\"", "a\tb;c\nx\t1,5", "sep=:\na:b\nx:1,5", "a|b\rx|1,5", "a; b\nx; \"1,5\"", "a;b\n\u200bx\u00a0;=\"1,5\""})
+    void detects_the_separator(String text) {
+        assertThat(read(text, StandardCharsets.UTF_8).lines()).extracting(Sheet.Line::cells).containsExactly(List.of("x", "1,5"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Pérez, Ana", "\"La Cañada\" S.A.S.", "Tubos de 5\"", "SÃO PAULO"})
+    void keeps_punctuation_in_a_single_column(String name) {
+        assertThat(read("Nombre\n" + name, StandardCharsets.UTF_8).lines().get(0).cells()).containsExactly(name);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"x;\"y\nz;w", "x;\"y\nz;\"w\"", "x;\"y\nz;5\"\nu;v", "\"x;y\nz\";w", "\"x;\"y\""})
+    void names_the_row_of_an_unclosed_quote(String rows) {
+        assertThatThrownBy(() -> read("a;b\n" + rows, StandardCharsets.UTF_8)).isInstanceOfSatisfying(BadInput.class, it -> {
+            assertThat(it.messageKey()).isEqualTo("problem.sheet-quote");
+            assertThat(it.args()).containsExactly(2);
+        });
+    }
+
     @Test
-    void the_separator_is_the_one_of_the_first_line_outside_quotes() {
-        assertThat(CsvSheet.separator("\"a,b,c\";d\n1,2,3,4")).isEqualTo(';');
-        assertThat(CsvSheet.separator("a,b;c,d\n1;2;3;4;5;6")).isEqualTo(',');
-        assertThat(CsvSheet.separator("a\tb\tc,d\n")).isEqualTo('\t');
+    void pasted_lines_may_mix_tabs_and_semicolons() {
+        assertThat(new SheetReader().paste("x\t1,5\nx;1,5").grids().get(0).rows()).extracting(it -> it.cell(1)).containsExactly("1,5", "1,5");
     }
 
     @Test
@@ -44,7 +64,7 @@ class CsvSheetTest {
         Sheet sheet = read("Nombre;Tipo\n\"La \"\"Uno\"\"\nS.A.\";FIRM\n;\n\nDos;FIRM\n", StandardCharsets.UTF_8);
 
         assertThat(sheet.lines()).extracting(Sheet.Line::number).containsExactly(2, 5);
-        assertThat(sheet.lines().get(0).cell(0)).isEqualTo("La \"Uno\"\nS.A.");
+        assertThat(sheet.lines().get(0).multiline(0)).isEqualTo("La \"Uno\"\nS.A.");
         assertThat(sheet.lines().get(1).cell(9)).isEmpty();
     }
 

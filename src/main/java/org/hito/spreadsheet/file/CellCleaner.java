@@ -1,0 +1,49 @@
+package org.hito.spreadsheet.file;
+
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+
+/** Removes what copying and wrong encodings leave in the text of a cell. */
+final class CellCleaner {
+
+    private static final Charset WINDOWS = Charset.forName("windows-1252");
+    private static final String CONTINUATION = "[\\x80-\\xbf€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]";
+
+    /** The UTF-8 bytes of a Latin letter, a punctuation mark or a byte order mark, decoded as Windows-1252 or Latin-1. */
+    private static final Pattern DOUBLE_ENCODED = Pattern.compile("(?:[ÂÃ]|â[€‚„\\x80\\x82\\x84]|ï»)" + CONTINUATION);
+
+    private static final Pattern INVISIBLE = Pattern.compile("[\\x00\\x1a\\xad\\u200b\\u200e\\u202a\\u202c\\u2060\\ufeff]");
+    private static final Pattern SPACE = Pattern.compile("\\h");
+    private static final Pattern LINE_BREAK = Pattern.compile("\\R");
+
+    private CellCleaner() {}
+
+    /** Leaves one kind of space and one kind of line break. */
+    static String clean(String text) {
+        if (printableAscii(text)) {
+            return text;
+        }
+        String visible = INVISIBLE.matcher(text).replaceAll("");
+        return LINE_BREAK.matcher(SPACE.matcher(visible).replaceAll(" ")).replaceAll("\n");
+    }
+
+    /** Turns {@code CaÃ±ada} into {@code Cañada}. */
+    static String repairAccents(String text) {
+        return printableAscii(text) ? text : DOUBLE_ENCODED.matcher(text).replaceAll(it -> decode(it.group()));
+    }
+
+    private static String decode(String garbled) {
+        byte[] bytes = garbled.getBytes(WINDOWS);
+        for (int i = 0; i < bytes.length; i++) {
+            if (garbled.charAt(i) <= 0xff) {
+                bytes[i] = (byte) garbled.charAt(i);
+            }
+        }
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    private static boolean printableAscii(String text) {
+        return text.chars().allMatch(it -> it >= ' ' && it <= '~');
+    }
+}

@@ -1,0 +1,136 @@
+package org.hito.spreadsheet.file;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.hito.platform.BadInput;
+import org.hito.platform.web.Csv;
+
+/** Reads separated values (RFC 4180). It accepts stray quotes within a cell, but rejects a quote that swallows other cells. */
+final class CsvParser {
+
+    private static final Pattern DECLARATION = Pattern.compile("(?i)\"?sep=([^\"\\r\\n])\"?[;,\\t]*+\\R");
+
+    private final String text;
+    private final GridBuilder grid;
+    private final char usualSeparator;
+    private char separator;
+    private int position;
+    private int row;
+    private int previousSeparators;
+
+    private CsvParser(String text, GridBuilder grid) {
+        this.text = text;
+        this.grid = grid;
+        Matcher declaration = DECLARATION.matcher(text);
+        boolean declared = declaration.lookingAt();
+        usualSeparator = declared ? declaration.group(1).charAt(0) : CsvSeparator.of(text);
+        position = declared ? declaration.end() : 0;
+    }
+
+    static void parse(String text, GridBuilder grid) {
+        CsvParser parser = new CsvParser(text, grid);
+        while (parser.position < text.length()) {
+            parser.readRow(parser.usualSeparator);
+        }
+    }
+
+    /** Pasted text may mix copied lines, which have tabs, with typed lines, which have semicolons. */
+    static void parsePasted(String text, GridBuilder grid) {
+        CsvParser parser = new CsvParser(text, grid);
+        while (parser.position < text.length()) {
+            parser.readRow(parser.pastedSeparator());
+        }
+    }
+
+    private char pastedSeparator() {
+        String line = text.substring(position, next('\n', position));
+        if (line.contains("\t")) {
+            return '\t';
+        }
+        return usualSeparator == '\t' && !line.startsWith("\"") ? ';' : usualSeparator;
+    }
+
+    private void readRow(char rowSeparator) {
+        separator = rowSeparator;
+        int start = position;
+        int column = 0;
+        grid.text(row, column, Csv.value(readCell()));
+        while (position < text.length() && text.charAt(position) == separator) {
+            position++;
+            grid.text(row, ++column, Csv.value(readCell()));
+        }
+        if (next('\n', start) < position && containsSeveralRows(text.substring(start, position), column)) {
+            throw unclosedQuote();
+        }
+        previousSeparators = column;
+        position += text.startsWith("\r\n", position) ? 2 : 1;
+        row++;
+    }
+
+    private String readCell() {
+        int start = position;
+        while (text.startsWith(" ", position) && separator != ' ') {
+            position++;
+        }
+        if (!text.startsWith("\"", position)) {
+            position = next(separator, position);
+            return withoutTextFormula(text.substring(start, position));
+        }
+        int close = closingQuote(position + 1);
+        String quoted = text.substring(position + 1, close);
+        position = next(separator, close + 1);
+        String rest = text.substring(close + 1, position);
+        if (rest.isBlank()) {
+            return withoutTextFormula(quoted.replace("\"\"", "\""));
+        }
+        // what looked like the closing quote opens a later cell
+        if (next('\n', start, close) < close || quoted.indexOf(separator) >= 0 && rest.contains("\"")) {
+            throw unclosedQuote();
+        }
+        return text.substring(start, position);
+    }
+
+    private int closingQuote(int from) {
+        int quote = text.indexOf('"', from);
+        while (quote >= 0 && text.startsWith("\"\"", quote)) {
+            quote = text.indexOf('"', quote + 2);
+        }
+        if (quote < 0) {
+            throw unclosedQuote();
+        }
+        return quote;
+    }
+
+    /** Detects an unclosed quote that a later row happens to close: more than one of the lines is a full row by itself. */
+    private boolean containsSeveralRows(String source, int separators) {
+        int expected = previousSeparators > 0 ? previousSeparators : separators;
+        return expected > 0 && source.lines().filter(it -> separators(it) >= expected).count() > 1;
+    }
+
+    /** Punctuation is followed by a space, and is not counted. */
+    private long separators(String line) {
+        return line.replace(separator + " ", "").chars().filter(it -> it == separator).count();
+    }
+
+    private int next(char wanted, int from) {
+        return next(wanted, from, text.length());
+    }
+
+    /** The position of the wanted character or of the end of the line, whichever comes first. */
+    private int next(char wanted, int from, int end) {
+        int at = from;
+        while (at < end && text.charAt(at) != wanted && text.charAt(at) != '\n' && text.charAt(at) != '\r') {
+            at++;
+        }
+        return at;
+    }
+
+    /** Exports write {@code ="0123"} to make Excel keep leading zeros. */
+    private static String withoutTextFormula(String cell) {
+        return cell.startsWith("=\"") && cell.indexOf('"', 2) == cell.length() - 1 ? cell.substring(2, cell.length() - 1) : cell;
+    }
+
+    private BadInput unclosedQuote() {
+        return new BadInput("problem.sheet-quote", row + 1);
+    }
+}

@@ -1,0 +1,124 @@
+package org.hito.spreadsheet.file;
+
+import java.nio.CharBuffer;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.attoparser.ParseException;
+import org.attoparser.config.ParseConfiguration;
+import org.attoparser.simple.AbstractSimpleMarkupHandler;
+import org.attoparser.simple.SimpleMarkupParser;
+import org.hito.platform.ProblemException;
+import org.jspecify.annotations.Nullable;
+import org.unbescape.html.HtmlEscape;
+
+/** Reads the tables of a web page into one sheet, as Excel does. Nothing that the page refers to is loaded. */
+final class HtmlParser extends AbstractSimpleMarkupHandler {
+
+    private static final Pattern WHITESPACE = Pattern.compile("\\s+");
+    private static final Pattern SPAN = Pattern.compile("[1-9][0-9]{0,3}");
+
+    private final GridBuilder grid;
+    private final StringBuilder text = new StringBuilder();
+
+    /** For each column, the first row that no cell covers yet. */
+    private final int[] firstFreeRow = new int[GridBuilder.COLUMNS];
+
+    private int row = -1;
+    private int column;
+    private boolean inCell;
+    private boolean inCode;
+    private boolean foundCell;
+
+    private HtmlParser(GridBuilder grid) {
+        this.grid = grid;
+    }
+
+    /** Returns whether the page has a table. */
+    static boolean parse(String html, GridBuilder grid) throws ParseException {
+        HtmlParser handler = new HtmlParser(grid);
+        ParseConfiguration configuration = ParseConfiguration.htmlConfiguration();
+        configuration.setElementBalancing(ParseConfiguration.ElementBalancing.NO_BALANCING);
+        try {
+            new SimpleMarkupParser(configuration).parse(html, handler);
+        } catch (ParseException e) {
+            if (e.getCause() instanceof ProblemException limit) {
+                throw limit;
+            }
+            throw e;
+        }
+        handler.closeCell();
+        return handler.foundCell;
+    }
+
+    @Override
+    public void handleOpenElement(String name, @Nullable Map<String, String> attributes, int line, int col) {
+        switch (name.toLowerCase(Locale.ROOT)) {
+            case "tr" -> {
+                closeCell();
+                row++;
+                column = 0;
+            }
+            case "td", "th" -> openCell(attributes == null ? Map.of() : attributes);
+            case "br", "p", "div" -> text.append('\n');
+            // keeps a footnote number from becoming a digit of the value before it
+            case "sup" -> text.append(" (");
+            case "script", "style" -> inCode = true;
+            default -> {}
+        }
+    }
+
+    @Override
+    public void handleStandaloneElement(String name, @Nullable Map<String, String> attributes, boolean minimized, int line, int col) {
+        handleOpenElement(name, attributes, line, col);
+        handleCloseElement(name, line, col);
+    }
+
+    @Override
+    public void handleCloseElement(String name, int line, int col) {
+        switch (name.toLowerCase(Locale.ROOT)) {
+            case "td", "th", "tr", "table" -> closeCell();
+            case "sup" -> text.append(')');
+            case "script", "style" -> inCode = false;
+            default -> {}
+        }
+    }
+
+    @Override
+    public void handleText(char[] buffer, int offset, int length, int line, int col) {
+        if (inCell && !inCode) {
+            text.append(WHITESPACE.matcher(CharBuffer.wrap(buffer, offset, length)).replaceAll(" "));
+        }
+    }
+
+    private void openCell(Map<String, String> attributes) {
+        closeCell();
+        row = Math.max(row, 0);
+        while (firstFreeRow[column] > row) {
+            GridBuilder.checkColumn(++column);
+        }
+        int height = span(attributes, "rowspan");
+        int width = Math.min(span(attributes, "colspan"), firstFreeRow.length - column);
+        Arrays.fill(firstFreeRow, column, column + width, row + height);
+        grid.merge(row, column, height, width);
+        text.setLength(0);
+        inCell = true;
+        foundCell = true;
+    }
+
+    private void closeCell() {
+        if (inCell) {
+            grid.text(row, column, HtmlEscape.unescapeHtml(text.toString()));
+            inCell = false;
+        }
+    }
+
+    private static int span(Map<String, String> attributes, String name) {
+        return attributes.entrySet().stream()
+                .filter(it -> it.getKey().equalsIgnoreCase(name) && SPAN.matcher(it.getValue()).matches())
+                .mapToInt(it -> Integer.parseInt(it.getValue()))
+                .findFirst()
+                .orElse(1);
+    }
+}

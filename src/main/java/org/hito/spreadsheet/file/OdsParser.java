@@ -1,0 +1,162 @@
+package org.hito.spreadsheet.file;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import javax.xml.stream.XMLStreamException;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.hito.platform.file.OfficePackage;
+import org.hito.spreadsheet.table.CellError;
+
+/** Reads an OpenDocument spreadsheet. Each cell has both its value and its displayed text, which reveals its format. */
+final class OdsParser {
+
+    private static final Pattern DATE_PARTS = Pattern.compile("(?: de |[^\\p{L}\\d])++");
+    private static final Pattern PADDED = Pattern.compile("0\\d+");
+
+    private record Content(int column, int repeats, String type, String value, String shown) {}
+
+    private final WorkbookBuilder book;
+    private final GridBuilder grid;
+    private int row;
+    private int column;
+    private int declaredColumns;
+
+    private OdsParser(WorkbookBuilder book, GridBuilder grid) {
+        this.book = book;
+        this.grid = grid;
+    }
+
+    static void parse(ZipFile zip, WorkbookBuilder book) throws IOException, XMLStreamException {
+        Set<String> hiddenStyles = new HashSet<>();
+        XmlPart.read(zip, OfficePackage.OPEN_DOCUMENT, book, xml -> {
+            if (xml.name().equals("style")) {
+                book.countObject();
+                String style = xml.attribute("name");
+                xml.descendants(it -> {
+                    if (it.attribute("display").equals("false")) {
+                        hiddenStyles.add(style);
+                    }
+                });
+            } else if (xml.name().equals("table")) {
+                GridBuilder grid = book.sheet(xml.attribute("name"), hiddenStyles.contains(xml.attribute("style-name")));
+                xml.descendants(new OdsParser(book, grid)::table);
+            }
+        });
+    }
+
+    private void table(XmlPart xml) throws XMLStreamException {
+        if (xml.name().equals("table-column")) {
+            int first = declaredColumns;
+            declaredColumns += xml.number("number-columns-repeated", 1);
+            if (hidden(xml)) {
+                grid.hideColumns(first, declaredColumns - 1);
+            }
+        } else if (xml.name().equals("table-row")) {
+            row(xml);
+        }
+    }
+
+    private void row(XmlPart xml) throws XMLStreamException {
+        int end = Math.addExact(row, xml.number("number-rows-repeated", 1));
+        boolean hidden = hidden(xml);
+        List<Content> cells = new ArrayList<>();
+        column = 0;
+        xml.descendants(it -> cell(it, cells));
+        for (; row < end && !cells.isEmpty(); row++) {
+            cells.forEach(this::put);
+            if (hidden) {
+                grid.hideRow(row);
+            }
+        }
+        row = end;
+    }
+
+    private void cell(XmlPart xml, List<Content> cells) throws XMLStreamException {
+        int repeats = Math.max(1, xml.number("number-columns-repeated", 1));
+        grid.merge(row, column, xml.number("number-rows-spanned", 1), xml.number("number-columns-spanned", 1));
+        boolean covered = xml.name().equals("covered-table-cell");
+        boolean formula = !xml.attribute("formula").isEmpty();
+        String type = xml.attribute("value-type");
+        String value = xml.attribute(type.equals("date") || type.equals("boolean") ? type + "-value" : "value");
+        String paragraphs = paragraphs(xml);
+        String shown = paragraphs.strip();
+        if (formula && type.isEmpty() && paragraphs.isEmpty()) {
+            grid.uncalculated(row, column);
+        } else if (!covered && !CellCleaner.clean(value + shown).isBlank()) {
+            GridBuilder.checkColumn(column);
+            // hashes only mean that the column is too narrow for its value
+            boolean text = value.isEmpty() || CellError.is(shown) && !shown.startsWith("##");
+            cells.add(new Content(column, repeats, text ? "string" : type, value, shown));
+        }
+        column = Math.addExact(column, repeats);
+    }
+
+    private void put(Content cell) {
+        for (int at = cell.column; at < cell.column + cell.repeats; at++) {
+            switch (cell.type) {
+                case "float", "currency", "percentage" -> grid.number(row, at, cell.value, numberFormat(cell), false);
+                case "date" -> grid.put(row, at, dateFormat(cell).isoDate(cell.value));
+                case "boolean" -> grid.text(row, at, String.valueOf(cell.value.equals("true")));
+                default -> {
+                    book.countCells(1);
+                    grid.text(row, at, cell.shown);
+                }
+            }
+        }
+    }
+
+    private static CellFormat numberFormat(Content cell) {
+        if (cell.type.equals("percentage")) {
+            return new CellFormat(CellFormat.Kind.PERCENT);
+        }
+        return cell.shown.contains("%")
+                ? new CellFormat(CellFormat.Kind.PERCENT_SIGN)
+                : new CellFormat(CellFormat.Kind.NUMBER, PADDED.matcher(cell.shown).matches() ? cell.shown.length() : 0, false);
+    }
+
+    private static CellFormat dateFormat(Content cell) {
+        String year = cell.value.substring(0, 4);
+        if (cell.shown.equals(year)) {
+            return new CellFormat(CellFormat.Kind.YEAR);
+        }
+        List<String> parts = List.of(DATE_PARTS.split(cell.shown));
+        boolean month = parts.size() == 2
+                ? parts.contains(year) || parts.contains(year.substring(2))
+                : parts.size() == 1 && !cell.shown.isEmpty() && Character.isLetter(cell.shown.charAt(0));
+        return new CellFormat(month ? CellFormat.Kind.MONTH : CellFormat.Kind.DATE);
+    }
+
+    /** The text of a cell, without its comments and drawings. */
+    private String paragraphs(XmlPart cell) throws XMLStreamException {
+        StringBuilder text = new StringBuilder();
+        cell.descendants(child -> {
+            if (child.name().equals("p")) {
+                child.content(text, it -> whitespace(it, text));
+                text.append('\n');
+            } else {
+                child.skip();
+            }
+        });
+        return text.toString();
+    }
+
+    private void whitespace(XmlPart xml, StringBuilder text) {
+        if (xml.name().equals("line-break")) {
+            text.append('\n');
+        } else if (xml.name().equals("s") || xml.name().equals("tab")) {
+            int spaces = xml.number("c", 1);
+            book.checkLength((long) text.length() + spaces, WorkbookBuilder.LONGEST_TEXT);
+            String run = " ".repeat(spaces);
+            book.countText(run);
+            text.append(run);
+        }
+    }
+
+    private static boolean hidden(XmlPart xml) {
+        return Set.of("collapse", "filter").contains(xml.attribute("visibility"));
+    }
+}

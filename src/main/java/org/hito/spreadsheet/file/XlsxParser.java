@@ -1,0 +1,173 @@
+package org.hito.spreadsheet.file;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.xml.stream.XMLStreamException;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.poi.ss.util.CellRangeAddress;
+import org.apache.poi.ss.util.CellReference;
+import org.hito.platform.file.OfficePackage;
+import org.hito.spreadsheet.table.CellError;
+import org.springframework.util.StringUtils;
+
+/** Reads an XLSX workbook, strict or transitional. Formulas are never evaluated: their saved result is read. */
+final class XlsxParser {
+
+    private static final Pattern ADDRESS = Pattern.compile("([A-Z]{1,3})[0-9]{1,7}");
+    private static final Pattern ESCAPE = Pattern.compile("_x(00\\p{XDigit}{2})_");
+
+    private final ZipFile zip;
+    private final WorkbookBuilder book;
+    private final SharedStrings strings;
+    private final Map<Integer, CellFormat> formats = new HashMap<>();
+    private final List<CellFormat> styles = new ArrayList<>();
+    private final Map<String, String> pathsById = new HashMap<>();
+    private final Map<String, String> pathsByType = new HashMap<>();
+    private final Map<String, GridBuilder> sheetsByPath = new LinkedHashMap<>();
+    private boolean from1904;
+    private int row;
+    private int column;
+    private boolean rowHidden;
+    private boolean formula;
+
+    private XlsxParser(ZipFile zip, WorkbookBuilder book) {
+        this.zip = zip;
+        this.book = book;
+        this.strings = new SharedStrings(book);
+    }
+
+    static void parse(ZipFile zip, WorkbookBuilder book) throws IOException, XMLStreamException {
+        new XlsxParser(zip, book).readParts();
+    }
+
+    private void readParts() throws IOException, XMLStreamException {
+        XmlPart.read(zip, "xl/_rels/workbook.xml.rels", book, this::relationship);
+        XmlPart.read(zip, OfficePackage.WORKBOOK, book, this::workbook);
+        readOptional("styles", this::styles);
+        readOptional("sharedStrings", xml -> {
+            if (xml.name().equals("si")) {
+                strings.add(value(xml));
+            }
+        });
+        for (var sheet : sheetsByPath.entrySet()) {
+            row = -1;
+            XmlPart.read(zip, sheet.getKey(), book, xml -> sheet(xml, sheet.getValue()));
+        }
+    }
+
+    private void readOptional(String type, XmlPart.Visitor visitor) throws IOException, XMLStreamException {
+        String path = pathsByType.getOrDefault(type, "xl/" + type + ".xml");
+        if (zip.getEntry(path) != null) {
+            XmlPart.read(zip, path, book, visitor);
+        }
+    }
+
+    private void relationship(XmlPart xml) {
+        book.countObject();
+        String target = xml.attribute("Target");
+        String type = xml.attribute("Type");
+        String path = StringUtils.cleanPath(target.startsWith("/") ? target.substring(1) : "xl/" + target);
+        pathsById.put(xml.attribute("Id"), path);
+        pathsByType.put(type.substring(type.lastIndexOf('/') + 1), path);
+    }
+
+    private void workbook(XmlPart xml) {
+        if (xml.name().equals("workbookPr")) {
+            from1904 |= xml.flag("date1904");
+        } else if (xml.name().equals("sheet") && !xml.attribute("id").isEmpty()) {
+            boolean hidden = Set.of("hidden", "veryHidden").contains(xml.attribute("state"));
+            sheetsByPath.put(pathsById.getOrDefault(xml.attribute("id"), ""), book.sheet(xml.attribute("name"), hidden));
+        }
+    }
+
+    private void styles(XmlPart xml) throws XMLStreamException {
+        switch (xml.name()) {
+            case "cellStyleXfs", "dxfs" -> xml.skip();
+            case "numFmt" -> {
+                book.countObject();
+                formats.put(xml.number("numFmtId", 0), CellFormat.of(xml.attribute("formatCode")));
+            }
+            case "xf" -> {
+                book.countObject();
+                styles.add(CellFormat.of(xml.number("numFmtId", 0), formats));
+            }
+            default -> {}
+        }
+    }
+
+    private void sheet(XmlPart xml, GridBuilder grid) throws XMLStreamException {
+        switch (xml.name()) {
+            case "col" -> {
+                if (xml.flag("hidden")) {
+                    grid.hideColumns(xml.number("min", 1) - 1, xml.number("max", 1) - 1);
+                }
+            }
+            case "row" -> {
+                row = xml.number("r", row + 2) - 1;
+                column = -1;
+                rowHidden = xml.flag("hidden");
+            }
+            case "c" -> cell(xml, grid);
+            case "mergeCell" -> grid.merge(CellRangeAddress.valueOf(xml.attribute("ref")));
+            default -> {}
+        }
+    }
+
+    private void cell(XmlPart xml, GridBuilder grid) throws XMLStreamException {
+        column = column(xml.attribute("r"));
+        String type = xml.attribute("t");
+        int style = xml.number("s", 0);
+        CellFormat format = style < styles.size() ? styles.get(style) : CellFormat.GENERAL;
+        formula = false;
+        String value = value(xml).strip();
+        if (value.isEmpty()) {
+            if (formula && !type.equals("str")) {
+                grid.uncalculated(row, column);
+            }
+            return;
+        }
+        switch (type) {
+            case "s" -> grid.text(row, column, strings.get(Integer.parseInt(value)));
+            case "str", "inlineStr" -> grid.text(row, column, value);
+            case "b" -> grid.text(row, column, String.valueOf(value.equals("1") || value.equals("true")));
+            case "e" -> grid.text(row, column, CellError.is(value) ? value : "#VALUE!");
+            case "d" -> grid.put(row, column, format.isoDate(value));
+            default -> grid.number(row, column, value, format, from1904);
+        }
+        if (rowHidden) {
+            grid.hideRow(row);
+        }
+    }
+
+    private int column(String address) {
+        if (address.isEmpty()) {
+            return column + 1;
+        }
+        Matcher parts = ADDRESS.matcher(address);
+        if (!parts.matches()) {
+            throw book.rejected(SheetReader.BROKEN);
+        }
+        return CellReference.convertColStringToIndex(parts.group(1));
+    }
+
+    /** The content of a cell or a shared string, without phonetic hints. */
+    private String value(XmlPart xml) throws XMLStreamException {
+        StringBuilder text = new StringBuilder();
+        xml.descendants(it -> {
+            switch (it.name()) {
+                case "v", "t" -> it.appendText(text);
+                case "f" -> formula = true;
+                case "rPh" -> it.skip();
+                default -> {}
+            }
+        });
+        return ESCAPE.matcher(text).replaceAll(it -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(it.group(1), 16))));
+    }
+}
