@@ -8,9 +8,10 @@ import org.hito.command.Target;
 import org.hito.organisation.register.ChangeOrganisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.sheet.ActorImport;
-import org.hito.organisation.sheet.ColumnsTold;
 import org.hito.organisation.sheet.ConfirmImport;
-import org.hito.organisation.sheet.ReadActorFile;
+import org.hito.organisation.sheet.OrganisationImporter;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.upload.UploadedFile;
 import org.hito.workflow.task.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.core.io.ClassPathResource;
@@ -24,7 +25,7 @@ class DemoActors {
     private static final String FILE = "actores.csv";
 
     private final DemoActs acts;
-    private final ReadActorFile reading;
+    private final OrganisationImporter importer;
     private final Organisations organisations;
     private final ChangeOrganisation change;
     private final FormCommands commands;
@@ -32,13 +33,13 @@ class DemoActors {
 
     DemoActors(
             DemoActs acts,
-            ReadActorFile reading,
+            OrganisationImporter importer,
             Organisations organisations,
             ChangeOrganisation change,
             FormCommands commands,
             Commands runner) {
         this.acts = acts;
-        this.reading = reading;
+        this.importer = importer;
         this.organisations = organisations;
         this.change = change;
         this.commands = commands;
@@ -47,7 +48,7 @@ class DemoActors {
 
     /** In the name of whoever acts. */
     void bring() {
-        ActorImport read = reading.read(FILE, content(), ColumnsTold.NOTHING);
+        ActorImport read = importer.read(new UploadedFile(FILE, content()), Answers.NONE, null);
         if (read.bad() > 0) {
             throw new IllegalStateException(read.bad() + " lines of the demonstration's actors are wrong");
         }

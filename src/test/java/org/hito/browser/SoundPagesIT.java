@@ -18,10 +18,11 @@ import org.hito.browser.Visitor.Screen;
 import org.hito.journey.ApiClient;
 import org.hito.journey.ReadablePaths;
 import org.hito.organisation.sheet.ActorImport;
-import org.hito.organisation.sheet.AskedColumns;
-import org.hito.organisation.sheet.ColumnsTold;
+import org.hito.organisation.sheet.OrganisationImporter;
 import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
+import org.hito.spreadsheet.upload.Upload;
+import org.hito.spreadsheet.upload.UploadedFile;
 import org.hito.testing.As;
 import org.hito.testing.WholeDemonstration;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,7 @@ class SoundPagesIT {
     As as;
 
     @Autowired
-    AskedColumns files;
+    OrganisationImporter files;
 
     @Autowired
     CurrentActor currentActor;
@@ -366,9 +367,8 @@ class SoundPagesIT {
                 .getBytes(StandardCharsets.UTF_8);
         UUID director = UUID.fromString(id("SELECT id::text FROM person WHERE username = 'director'"));
         return currentActor.as(Actor.person(director), () -> {
-            UUID brought = files.bring("Empresas renovadas.csv", file).file();
-            ActorImport read = files.answered(brought, ColumnsTold.NOTHING);
-            return List.of("/actors/imports/waiting/" + brought, "/actors/imports/" + read.id());
+            ActorImport read = files.read(new UploadedFile("Empresas renovadas.csv", file), Answers.NONE, null);
+            return List.of(Upload.columnsPath(read.file()), "/actors/imports/" + read.id());
         });
     }
 

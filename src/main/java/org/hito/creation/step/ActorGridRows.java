@@ -14,6 +14,7 @@ import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.sheet.OrganisationRowsReader;
 import org.hito.platform.PlainName;
+import org.hito.spreadsheet.upload.UploadedFile;
 import org.hito.workflow.task.GridRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -37,8 +38,8 @@ class ActorGridRows implements GridRows {
     }
 
     @Override
-    public GridRows.Imported read(FormField list, JsonNode existing, String fileName, byte[] content) {
-        return reader.read(list, existing, fileName, content);
+    public GridRows.Imported read(FormField list, JsonNode existing, UploadedFile file) {
+        return reader.read(list, existing, file);
     }
 
     @Override

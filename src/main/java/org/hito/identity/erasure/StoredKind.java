@@ -9,7 +9,7 @@ import org.hito.platform.DirectTableAccess;
 public enum StoredKind {
     /** Entries of the trail, with what proves them and what they are found by. */
     HISTORIES("public\\.audit_"),
-    FILES("public\\.(document|actor_import_file|council_minutes_file|council_agenda_paper)$"),
+    FILES("public\\.(document|spreadsheet_upload_file|council_minutes_file|council_agenda_paper)$"),
     RECORDS("public\\.(?!act_hi_|engine_kept_|notification_)"),
     /** What records said before, which pages of an earlier day are made of. */
     EARLIER("hito_was\\."),

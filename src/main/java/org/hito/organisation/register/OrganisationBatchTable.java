@@ -36,9 +36,10 @@ class OrganisationBatchTable {
         return pairs("SELECT name_key, name FROM organisation WHERE name_key = ANY (:keys)", normalised);
     }
 
-    List<Organisation> named(Collection<String> normalised) {
-        return jdbc.sql("SELECT * FROM organisation WHERE name_key = ANY (?) AND merged_into IS NULL")
+    List<Organisation> named(Collection<String> normalised, boolean includeMerged) {
+        return jdbc.sql("SELECT * FROM organisation WHERE name_key = ANY (?) AND (? OR merged_into IS NULL)")
                 .param(normalised.toArray(String[]::new))
+                .param(includeMerged)
                 .query(OrganisationTable::row)
                 .list();
     }

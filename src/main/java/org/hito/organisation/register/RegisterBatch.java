@@ -62,7 +62,12 @@ public class RegisterBatch {
 
     /** Those that are spelt like one of these normalised names. */
     public List<Organisation> named(Collection<String> normalised) {
-        return batch.named(normalised);
+        return batch.named(normalised, false);
+    }
+
+    /** Like {@link #named}, with those that were merged into another. */
+    public List<Organisation> namedIncludingMerged(Collection<String> normalised) {
+        return batch.named(normalised, true);
     }
 
     /** Those that have these tax ids, by the digits. */

@@ -1,10 +1,15 @@
 package org.hito.organisation.sheet;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.organisation.register.ActorKind;
+import org.hito.spreadsheet.mapping.MappingSummary;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.table.LeftOut;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param unused headings of the file that say nothing to us
  * @param kind of all lines, where no column told it
  * @param left parts of the file that were not read
+ * @param summary outlives the upload; null in imports of earlier versions
  * @param lines all that are not empty, without the header
  * @param good those that can be imported; {@code similar} of them have nearly the name of another
  * @param unchanged lines that say what the register says already
@@ -35,6 +41,7 @@ public record ActorImport(
         List<String> unused,
         @Nullable ActorKind kind,
         List<LeftOut> left,
+        @Nullable MappingSummary summary,
         int lines,
         int good,
         int unchanged,
@@ -65,6 +72,26 @@ public record ActorImport(
                 .map(TakenColumn::heading)
                 .filter(it -> !it.isEmpty())
                 .findFirst();
+    }
+
+    /** The heading of a field's column, or the field's own label if it has none. */
+    public Message label(String field) {
+        return heading(field).map(Message::text).orElseGet(() -> Message.of("actor.import.field." + whole(field)));
+    }
+
+    /** How the file was understood. For an import of an earlier version, this is built from its columns. */
+    public MappingSummary understood() {
+        if (summary != null) {
+            return summary;
+        }
+        List<MappingSummary.Entry> entries = columns.stream()
+                .flatMap(it -> Stream.ofNullable(it.column()).map(column -> new MappingSummary.Entry(Message.text(it.heading()), Message.of(column))))
+                .toList();
+        List<Remark> remarks = new ArrayList<>(Remark.ofLeftOut(left));
+        if (!unused.isEmpty()) {
+            remarks.add(Remark.of("UNUSED_COLUMN", Message.of("import.warning.UNUSED_COLUMN", String.join(", ", unused))));
+        }
+        return new MappingSummary(List.of(new MappingSummary.SheetSummary(fileName, entries)), remarks);
     }
 
     public boolean open() {

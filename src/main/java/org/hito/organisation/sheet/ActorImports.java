@@ -11,6 +11,7 @@ import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.StateMoved;
+import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -50,9 +51,9 @@ public class ActorImports implements SubjectLoader<ActorImport> {
         return page(read, ImportTable.Which.SIMILAR, after, limit);
     }
 
-    /** Of the wrong lines those that somebody has to mend in the file. */
-    public PageOf<ImportLine> toMend(ActorImport read, @Nullable String after, int limit) {
-        return page(read, ImportTable.Which.TO_MEND, after, limit);
+    /** All wrong lines that have to be corrected in the file. */
+    public List<ImportLine> toMend(ActorImport read) {
+        return table.lines(read.id(), ImportTable.Which.TO_MEND, 0, Sheet.MAX_LINES);
     }
 
     /** Lines that say something else of a registered organisation than the register. */

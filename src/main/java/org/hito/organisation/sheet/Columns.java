@@ -1,49 +1,57 @@
 package org.hito.organisation.sheet;
 
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
+import java.util.stream.IntStream;
 import org.hito.organisation.register.ActorKind;
+import org.hito.platform.BadInput;
+import org.hito.spreadsheet.mapping.ImportField;
+import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Sheet;
+import org.hito.spreadsheet.value.NoValue;
+import org.hito.spreadsheet.value.YesNo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which column of a file holds what.
+ * Reads the cells of a mapped sheet by {@link Column}.
  *
- * @param all from the left
- * @param kind of all lines, where no column tells it
+ * @param kind of all rows, if no column has it
  */
-record Columns(List<TakenColumn> all, Map<Column, Integer> places, @Nullable ActorKind kind) {
+record Columns(MappedSheet mapped, @Nullable ActorKind kind) {
 
     private static final int LONGEST_HEADING = 60;
 
-    static Columns of(Sheet sheet, SheetWords words, Locale locale, ColumnsTold told) {
-        List<TakenColumn> all = new ArrayList<>();
-        Map<Column, Integer> places = new EnumMap<>(Column.class);
-        for (int i = 0; i < sheet.header().size(); i++) {
-            String heading = sheet.header().get(i).strip();
-            Column column = told.columns() == null
-                    ? words.column(heading)
-                    : i < told.columns().size() ? told.columns().get(i) : null;
-            if (column != null && places.putIfAbsent(column, i) != null) {
-                throw new ColumnsUnclear("problem.actor-import-column-twice", words.heading(column, locale));
-            }
-            all.add(new TakenColumn(cut(heading), column));
+    static Columns of(MappedSheet mapped) {
+        if (mapped.has(Column.KIND.name())) {
+            return new Columns(mapped, null);
         }
-        if (!places.containsKey(Column.NAME)) {
-            throw new ColumnsUnclear("problem.actor-import-column-missing", words.heading(Column.NAME, locale));
+        ActorKind kind = mapped.answers().get(OrganisationSchema.KIND, ActorKind.class);
+        if (kind == null) {
+            throw new BadInput("problem.actor-import-kind-missing");
         }
-        if (!places.containsKey(Column.KIND) && told.kind() == null) {
-            throw new ColumnsUnclear("problem.actor-import-kind-missing", words.heading(Column.KIND, locale));
-        }
-        return new Columns(all, places, places.containsKey(Column.KIND) ? null : told.kind());
+        return new Columns(mapped, kind);
     }
 
-    /** Headings of columns that are not used. */
+    List<Sheet.Line> lines() {
+        return mapped.sheet().lines();
+    }
+
+    /** From the left. */
+    List<TakenColumn> all() {
+        return IntStream.range(0, mapped.sheet().header().size()).mapToObj(this::taken).toList();
+    }
+
+    private TakenColumn taken(int index) {
+        String heading = mapped.sheet().header().get(index);
+        ImportField field = mapped.field(index);
+        return new TakenColumn(
+                heading.substring(0, Math.min(heading.length(), LONGEST_HEADING)),
+                field == null ? null : Column.valueOf(field.key()));
+    }
+
+    /** The headings of the columns that are not used. */
     List<String> unused() {
-        return all.stream()
+        return all().stream()
                 .filter(it -> it.column() == null)
                 .map(TakenColumn::heading)
                 .filter(it -> !it.isEmpty())
@@ -51,19 +59,25 @@ record Columns(List<TakenColumn> all, Map<Column, Integer> places, @Nullable Act
     }
 
     boolean has(Column column) {
-        return places.containsKey(column);
+        return mapped.has(column.name());
     }
 
-    /** What a line says there; empty where the file has no such column. */
+    /** The text of a cell. It is empty for a missing column and for a mark such as "N/A", except in a name. */
     String of(Sheet.Line line, Column column) {
-        Integer place = places.get(column);
-        if (place == null) {
-            return column == Column.KIND && kind != null ? kind.name() : "";
+        if (column == Column.KIND && kind != null) {
+            return kind.name();
         }
-        return line.cell(place);
+        Cell cell = mapped.cell(line, column.name());
+        if (cell.blank() || (column != Column.NAME && NoValue.is(cell))) {
+            return "";
+        }
+        // A cell may list its chain links on separate lines.
+        return column == Column.CHAIN_LINKS ? line.multiline(mapped.columns(column.name()).get(0)) : cell.text();
     }
 
-    private static String cut(String heading) {
-        return heading.length() > LONGEST_HEADING ? heading.substring(0, LONGEST_HEADING) : heading;
+    /** Null if the cell says neither yes nor no. */
+    @Nullable
+    Boolean answer(Sheet.Line line, Column column) {
+        return YesNo.read(mapped.cell(line, column.name())).value();
     }
 }

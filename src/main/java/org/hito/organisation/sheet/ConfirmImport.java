@@ -16,6 +16,8 @@ import org.hito.organisation.register.RegisterBatch;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.spreadsheet.table.Sheet;
+import org.hito.spreadsheet.upload.ImportProgress;
+import org.hito.spreadsheet.upload.UploadStore;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -41,7 +43,7 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
 
     private final ActorImports imports;
     private final Organisations organisations;
-    private final BroughtFiles files;
+    private final UploadStore files;
     private final ImportProgress progress;
     private final Clashes clashes;
     private final RegisterBatch register;
@@ -53,7 +55,7 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
     ConfirmImport(
             ActorImports imports,
             Organisations organisations,
-            BroughtFiles files,
+            UploadStore files,
             ImportProgress progress,
             Clashes clashes,
             RegisterBatch register,
@@ -81,8 +83,8 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
     @Override
     public ActorImport execute(ActorImport file, SentConfirmation input, InputCheck check) {
         boolean withoutSimilar = Boolean.TRUE.equals(input.leaveOutSimilar());
-        try (ImportProgress.Running running = progress.begin(file.fileName())) {
-            running.of(Math.max(1, file.good()));
+        try (ImportProgress.Task running = progress.begin(file.fileName())) {
+            running.expect(file.good());
             if (!Boolean.TRUE.equals(transaction.execute(status -> imported(file, withoutSimilar, running)))) {
                 throw StateMoved.slip("problem.actor-import-moved");
             }
@@ -91,7 +93,7 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
     }
 
     /** Returns false, and marks the lines, if some of them have been registered since the preview. */
-    private boolean imported(ActorImport seen, boolean withoutSimilar, ImportProgress.Running running) {
+    private boolean imported(ActorImport seen, boolean withoutSimilar, ImportProgress.Task running) {
         register.lock();
         table.lock(seen.id());
         ActorImport now = imports.get(seen.id());
@@ -110,10 +112,10 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
         if (made.isEmpty()) {
             throw StateMoved.slip("problem.actor-import-nothing");
         }
-        running.each(made, some -> register.add(some, seen.id()));
+        running.inBatches(made, some -> register.add(some, seen.id()));
         table.confirmed(seen.id(), made.size(), clock.instant());
         if (now.bad() == 0) {
-            files.forget(now.file());
+            files.delete(now.file());
         }
         trail.record(TrailEntry.of(AuditStream.SYSTEM, "actor.organisations-imported")
                 .with("import", seen.id().toString())

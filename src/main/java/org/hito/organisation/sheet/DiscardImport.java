@@ -6,6 +6,7 @@ import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.Permission;
+import org.hito.spreadsheet.upload.UploadStore;
 import org.springframework.http.HttpStatus;
 
 /** Deletes an uploaded file that has not been imported. */
@@ -24,9 +25,9 @@ public class DiscardImport implements ButtonCommand<ActorImport, None> {
     private final ActorImports imports;
     private final Organisations organisations;
     private final ImportTable table;
-    private final BroughtFiles files;
+    private final UploadStore files;
 
-    DiscardImport(ActorImports imports, Organisations organisations, ImportTable table, BroughtFiles files) {
+    DiscardImport(ActorImports imports, Organisations organisations, ImportTable table, UploadStore files) {
         this.imports = imports;
         this.organisations = organisations;
         this.table = table;
@@ -44,7 +45,7 @@ public class DiscardImport implements ButtonCommand<ActorImport, None> {
         ActorImport locked = imports.get(file.id());
         ActorImports.mustBeOpen(locked);
         table.drop(locked.id());
-        files.forget(locked.file());
+        files.delete(locked.file());
         return None.NONE;
     }
 }

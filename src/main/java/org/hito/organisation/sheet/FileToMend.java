@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.hito.form.FieldError;
@@ -26,25 +27,22 @@ public class FileToMend {
     private static final int CELL = 24;
     private static final int TOLD = 90;
 
-    private final ReadActorFile reading;
-    private final BroughtFiles files;
-    private final ImportTable table;
     private final MessageSource texts;
+    private final OrganisationImporter importer;
+    private final ActorImports imports;
 
-    FileToMend(ReadActorFile reading, BroughtFiles files, ImportTable table, MessageSource texts) {
-        this.reading = reading;
-        this.files = files;
-        this.table = table;
+    FileToMend(MessageSource texts, OrganisationImporter importer, ActorImports imports) {
         this.texts = texts;
+        this.importer = importer;
+        this.imports = imports;
     }
 
     public byte[] of(ActorImport read, Locale locale) throws IOException {
         if (read.file() == null) {
             throw StateMoved.slip("problem.actor-import-file-gone");
         }
-        BroughtFiles.Brought file = files.get(read.file());
-        Sheet sheet = reading.sheet(file.fileName(), file.content());
-        Map<Integer, ImportLine> wrong = table.lines(read.id(), ImportTable.Which.TO_MEND, 0, Sheet.MAX_LINES).stream()
+        Sheet sheet = importer.sheet(read.file());
+        Map<Integer, ImportLine> wrong = imports.toMend(read).stream()
                 .collect(Collectors.toMap(ImportLine::number, Function.identity()));
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         try (Workbook workbook = new Workbook(content, "Hito", "1.0")) {
@@ -63,7 +61,7 @@ public class FileToMend {
                 ImportLine found = wrong.get(line.number());
                 if (found != null) {
                     row++;
-                    row(page, row, line.cells());
+                    row(page, row, IntStream.range(0, told).mapToObj(line::multiline).toList());
                     mark(page, row, read, found.errors());
                     page.inlineString(row, told, told(read, found.errors(), locale));
                 }
@@ -94,8 +92,7 @@ public class FileToMend {
 
     private String told(ActorImport read, List<FieldError> errors, Locale locale) {
         return errors.stream()
-                .map(it -> read.heading(it.field())
-                                .orElseGet(() -> text("actor.import.field." + ActorImport.whole(it.field()), locale))
+                .map(it -> read.label(it.field()).in(texts)
                         + ": " + it.message(texts, locale))
                 .collect(Collectors.joining(" "));
     }

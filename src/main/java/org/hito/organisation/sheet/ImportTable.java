@@ -65,9 +65,9 @@ class ImportTable {
     void add(ActorImport read, UUID person) {
         jdbc.sql(
                         """
-                        INSERT INTO actor_import (id, person, file_name, sha256, at, status, file, columns, unused, kind, left_out, unchanged)
+                        INSERT INTO actor_import (id, person, file_name, sha256, at, status, file, columns, unused, kind, left_out, summary, unchanged)
                         VALUES (:id, :person, :fileName, :sha256, :at, :status, :file, CAST(:columns AS jsonb), :unused, :kind,
-                          CAST(:left AS jsonb), :unchanged)
+                          CAST(:left AS jsonb), CAST(:summary AS jsonb), :unchanged)
                         """)
                 .param("id", read.id())
                 .param("person", person)
@@ -80,6 +80,7 @@ class ImportTable {
                 .param("kind", read.kind() == null ? null : read.kind().name())
                 .param("unused", read.unused().toArray(String[]::new))
                 .param("left", json.writeValueAsString(read.left()))
+                .param("summary", json.writeValueAsString(read.summary()))
                 .param("unchanged", read.unchanged())
                 .update();
     }

@@ -1,58 +1,74 @@
 package org.hito.organisation.sheet;
 
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.RegisterBatch;
 import org.hito.platform.PlainName;
+import org.hito.platform.TaxId;
 import org.hito.spreadsheet.table.Sheet;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Which lines say of an organisation what the register says already, in the words in which it is exported. */
+/**
+ * Finds the rows that agree with the register. It runs before validation, because an export may hold organisations that the form would
+ * reject, such as one without a kind, or one that was merged into another.
+ */
 @Component
 class KnownLines {
 
-    private static final List<Locale> LOCALES = List.of(Locale.forLanguageTag("es"), Locale.ENGLISH);
-
     private final RegisterBatch register;
-    private final RegisterExport export;
+    private final SheetWords words;
 
-    KnownLines(RegisterBatch register, RegisterExport export) {
+    KnownLines(RegisterBatch register, SheetWords words) {
         this.register = register;
-        this.export = export;
+        this.words = words;
     }
 
-    /** Their numbers. */
-    Set<Integer> of(List<Sheet.Line> lines, Columns columns) {
-        Map<Integer, String> names = new HashMap<>();
-        lines.forEach(it -> names.put(it.number(), PlainName.of(columns.of(it, Column.NAME))));
-        Map<String, List<Organisation>> registered = register.named(Set.copyOf(names.values())).stream()
-                .collect(Collectors.groupingBy(it -> PlainName.of(it.name())));
-        return lines.stream()
-                .filter(line -> registered.getOrDefault(names.getOrDefault(line.number(), ""), List.of()).stream()
-                        .anyMatch(it -> same(line, columns, it)))
+    /** Their row numbers. */
+    Set<Integer> of(Columns columns) {
+        Map<String, List<Sheet.Line>> byName =
+                columns.lines().stream().collect(Collectors.groupingBy(it -> PlainName.of(columns.of(it, Column.NAME))));
+        return register.namedIncludingMerged(byName.keySet()).stream()
+                .flatMap(known -> byName.getOrDefault(PlainName.of(known.name()), List.of()).stream()
+                        .filter(line -> Stream.of(Column.values()).filter(columns::has).allMatch(it -> agrees(line, columns, it, known))))
                 .map(Sheet.Line::number)
                 .collect(Collectors.toSet());
     }
 
-    private boolean same(Sheet.Line line, Columns columns, Organisation organisation) {
-        return LOCALES.stream().anyMatch(locale -> Arrays.stream(Column.values())
-                .filter(it -> columns.has(it) && it != Column.CHECK_DIGIT)
-                .allMatch(
-                        it -> letters(told(line, columns, it)).equals(letters(export.cell(organisation, it, locale)))));
+    /** An empty cell agrees with anything, except that a namesake without the registered tax id may be another organisation. */
+    private boolean agrees(Sheet.Line line, Columns columns, Column column, Organisation known) {
+        String cell = columns.of(line, column);
+        if (cell.isEmpty()) {
+            return column != Column.TAX_ID || known.taxId() == null;
+        }
+        return switch (column) {
+            case NAME, CHECK_DIGIT -> true;
+            case TAX_ID -> sameTaxId(cell + columns.of(line, Column.CHECK_DIGIT), known.taxId());
+            case KIND -> known.kind() != null && known.kind().name().equals(words.kind(cell));
+            case SIZE -> known.size() != null && known.size().name().equals(words.size(cell));
+            case CHAIN_LINKS -> sameLinks(words.links(cell), columns.mapped().heading(column.name()), known);
+            case ANCHOR -> Objects.equals(known.anchor(), columns.answer(line, column));
+            case CONSTITUTED -> known.constituted() != null && known.constituted().equals(columns.answer(line, column));
+            case MUNICIPALITY -> known.municipality() != null && letters(known.municipality()).equals(letters(cell));
+        };
     }
 
-    private static String told(Sheet.Line line, Columns columns, Column column) {
-        String told = columns.of(line, column);
-        return column == Column.TAX_ID ? told + columns.of(line, Column.CHECK_DIGIT) : told;
+    private static boolean sameTaxId(String cell, @Nullable TaxId known) {
+        return known != null && (cell.equals(known.digits()) || letters(cell).equals(known.digits() + known.checkDigit()));
     }
 
-    private static String letters(String words) {
-        return PlainName.of(words).replace(" ", "");
+    /** The lists of an initiative show only one link of each firm. */
+    private boolean sameLinks(List<String> links, String heading, Organisation known) {
+        List<String> registered = known.chainLinks().stream().map(Enum::name).toList();
+        return registered.containsAll(links) && (links.containsAll(registered) || words.is(heading, SheetWords.Hint.ONE_LINK));
+    }
+
+    private static String letters(String text) {
+        return PlainName.of(text).replace(" ", "");
     }
 }

@@ -67,6 +67,14 @@ final class LineCheck {
                 .withDigit(digitWorkedOut(line));
     }
 
+    /** Whether the row has a size, a chain link or an anchor mark that is ignored because it describes no firm. */
+    boolean ignoresFirmData(Sheet.Line line) {
+        return !words.kind(columns.of(line, Column.KIND)).equals(ActorKind.FIRM.name())
+                && (!columns.of(line, Column.SIZE).isEmpty()
+                        || !columns.of(line, Column.CHAIN_LINKS).isEmpty()
+                        || Boolean.TRUE.equals(columns.answer(line, Column.ANCHOR)));
+    }
+
     /** Cells that hold an error of the spreadsheet, which is nobody's name or town. */
     private List<FieldError> broken(Sheet.Line line) {
         return Arrays.stream(Column.values())
@@ -145,7 +153,7 @@ final class LineCheck {
         if (written.isEmpty()) {
             return Optional.empty();
         }
-        Boolean answer = words.answer(written);
+        Boolean answer = columns.answer(line, column);
         if (answer == null) {
             errors.add(new FieldError(field, "type", Map.of("kind", "answer")));
         }

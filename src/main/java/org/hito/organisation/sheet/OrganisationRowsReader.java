@@ -7,14 +7,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.PlainName;
 import org.hito.spreadsheet.file.SheetReader;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.ImportWarning;
+import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.mapping.Mapping;
+import org.hito.spreadsheet.mapping.ProblemGroup;
+import org.hito.spreadsheet.table.Cell;
+import org.hito.spreadsheet.table.CellError;
 import org.hito.spreadsheet.table.Sheet;
+import org.hito.spreadsheet.upload.UploadedFile;
+import org.hito.spreadsheet.value.NoValue;
+import org.hito.spreadsheet.value.YesNo;
 import org.hito.workflow.task.GridRows;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -27,8 +36,6 @@ public class OrganisationRowsReader {
 
     private static final String NAME = "name";
     private static final String KIND = "kind";
-    private static final String CHAIN_LINK = "chainLink";
-    private static final int MOST_WARNINGS = 20;
 
     private final SheetReader reader;
     private final SheetWords words;
@@ -40,85 +47,71 @@ public class OrganisationRowsReader {
         this.messages = messages;
     }
 
-    /** Without a header line, the columns are in the order of the list's fields. */
-    public GridRows.Imported read(FormField list, JsonNode existing, String fileName, byte[] content) {
+    /** Skips the organisations that are among the existing rows. */
+    public GridRows.Imported read(FormField list, JsonNode existing, UploadedFile file) {
+        Mapping mapping = Mapping.of(new GridSchema(list, words), List.of(file.open(reader)), Answers.NONE);
+        mapping.requireValid(messages);
         List<FormField> fields = FormField.flatten(list.children());
-        // Every line scores at least 1, so that no line is skipped as a title unless a header follows it.
-        Sheet sheet = reader.read(
-                        fileName, content, cells -> 1 + header(fields, cells).size())
-                .withoutSums(words::sum);
-        Map<Integer, FormField> columns = new TreeMap<>(header(fields, sheet.header()));
-        List<Sheet.Line> lines = new ArrayList<>(sheet.lines());
-        List<String> warnings = new ArrayList<>();
-        if (columns.isEmpty()) {
-            fields.forEach(it -> columns.put(columns.size(), it));
-            lines.add(0, new Sheet.Line(1, sheet.header()));
-        } else {
-            sheet.mustHaveLines();
-            IntStream.range(0, sheet.header().size())
-                    .filter(it ->
-                            !columns.containsKey(it) && !sheet.header().get(it).isBlank())
-                    .forEach(it -> warnings.add(
-                            text("grid.unused-column", sheet.header().get(it))));
-        }
+        boolean asksKind = fields.stream().anyMatch(it -> it.key().equals(KIND));
         Set<String> names = new HashSet<>();
         existing.forEach(it -> names.add(PlainName.of(it.path(NAME).asString(""))));
-        boolean asksKind = fields.stream().anyMatch(it -> it.key().equals(KIND));
         List<Map<String, String>> rows = new ArrayList<>();
-        for (Sheet.Line line : lines) {
-            Map<String, String> row = row(columns, line.withoutErrors(), warnings);
-            String name = row.getOrDefault(NAME, "");
-            if (!name.isEmpty() && !names.add(PlainName.of(name))) {
-                warnings.add(text("grid.duplicate", name));
-            } else if (!row.isEmpty()) {
-                if (asksKind) {
-                    row.putIfAbsent(KIND, ActorKind.FIRM.name());
-                }
-                rows.add(row);
+        List<ProblemGroup.Occurrence> problems = new ArrayList<>();
+        for (Sheet.Line line : mapping.sheet().sheet().lines()) {
+            String name = mapping.sheet().cell(line, NAME).text();
+            if (!name.isEmpty() && !CellError.is(name) && !names.add(PlainName.of(name))) {
+                problems.add(new ProblemGroup.Occurrence(line.number(), "", "grid.duplicate", name));
+                continue;
             }
+            Map<String, String> row = row(fields, mapping.sheet(), line, problems);
+            if (row.isEmpty()) {
+                problems.add(new ProblemGroup.Occurrence(line.number(), "", "grid.no-data", line.words()));
+                continue;
+            }
+            if (asksKind) {
+                row.putIfAbsent(KIND, ActorKind.FIRM.name());
+            }
+            rows.add(row);
         }
-        return new GridRows.Imported(rows, shortened(warnings));
+        Stream<String> warnings = Stream.concat(
+                mapping.warnings(messages).stream().map(ImportWarning::text),
+                ProblemGroup.of(problems.stream()).stream().map(this::describe));
+        return new GridRows.Imported(rows, warnings.toList());
     }
 
-    /** The fields by column, or none if the line is data. "Empresa" alone in a later column is a kind, not a heading. */
-    private Map<Integer, FormField> header(List<FormField> fields, List<String> cells) {
-        Map<Integer, FormField> columns = new HashMap<>();
-        for (FormField field : fields) {
-            IntStream.range(0, cells.size())
-                    .filter(it -> isHeadingOf(field, cells.get(it)))
-                    .findFirst()
-                    .ifPresent(it -> columns.put(it, field));
-        }
-        return columns.containsKey(0) || columns.size() > 1 || words.known(cells) > 1 ? columns : Map.of();
-    }
-
-    private boolean isHeadingOf(FormField field, String cell) {
-        Column column = words.column(cell);
-        return PlainName.of(cell).equals(PlainName.of(field.label()))
-                || (column != null && field.key().equals(column == Column.CHAIN_LINKS ? CHAIN_LINK : column.field()));
-    }
-
-    private Map<String, String> row(Map<Integer, FormField> columns, Sheet.Line line, List<String> warnings) {
+    /** A value that is not understood becomes an empty text, so that no default takes its place. */
+    private Map<String, String> row(List<FormField> fields, MappedSheet sheet, Sheet.Line line, List<ProblemGroup.Occurrence> problems) {
         Map<String, String> row = new HashMap<>();
-        columns.forEach((column, field) -> {
-            String cell = line.cell(column);
-            if (!cell.isEmpty()) {
-                Optional<String> value = value(field, cell);
-                row.put(field.key(), value.orElse(""));
-                if (value.isEmpty()) {
-                    warnings.add(text("grid.unknown-value", row.getOrDefault(NAME, line.words()), field.label(), cell));
-                }
+        for (FormField field : fields) {
+            Cell cell = sheet.cell(line, field.key());
+            if (cell.blank() || (!field.key().equals(NAME) && NoValue.is(cell))) {
+                continue;
             }
-        });
+            Optional<String> value = CellError.is(cell.text()) ? Optional.empty() : value(field, sheet, cell);
+            if (value.isEmpty()) {
+                value = firstOfSeveralLinks(field, cell);
+                String key = value.isPresent() ? "grid.first-value" : "grid.unknown-value";
+                problems.add(new ProblemGroup.Occurrence(line.number(), field.label(), key, cell.text()));
+            }
+            row.put(field.key(), value.orElse(""));
+        }
         return row;
     }
 
-    private Optional<String> value(FormField field, String cell) {
+    private Optional<String> value(FormField field, MappedSheet sheet, Cell cell) {
         return switch (field.type()) {
-            case CHECKBOX -> Optional.ofNullable(words.answer(cell)).map(String::valueOf);
-            case SELECT, RADIO -> option(field, cell);
-            default -> Optional.of(cell);
+            case CHECKBOX -> Optional.ofNullable(YesNo.read(cell).value()).map(String::valueOf);
+            case DATE -> Optional.ofNullable(sheet.dates(field.key()).read(cell).value()).map(it -> it.last().toString());
+            case SELECT, RADIO -> option(field, cell.text());
+            default -> Optional.of(cell.text());
         };
+    }
+
+    /** The register's export lists all chain links of a firm, and a form takes one. */
+    private Optional<String> firstOfSeveralLinks(FormField field, Cell cell) {
+        return field.key().equals(GridSchema.CHAIN_LINK)
+                ? words.links(cell.text()).stream().findFirst().flatMap(it -> option(field, it))
+                : Optional.empty();
     }
 
     /** The option with this code or label, or else the only one whose label contains these words. */
@@ -136,16 +129,9 @@ public class OrganisationRowsReader {
                 .map(FormOption::value);
     }
 
-    private List<String> shortened(List<String> warnings) {
-        if (warnings.size() <= MOST_WARNINGS) {
-            return warnings;
-        }
-        List<String> first = new ArrayList<>(warnings.subList(0, MOST_WARNINGS));
-        first.add(text("grid.more-warnings", warnings.size() - MOST_WARNINGS));
-        return first;
-    }
-
-    private String text(String key, Object... args) {
-        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    /** The group's message is a key here, because its text depends on the count. */
+    private String describe(ProblemGroup group) {
+        Object[] arguments = {group.count(), group.rowRanges(), group.examples().get(0), group.place()};
+        return messages.getMessage(group.message(), arguments, LocaleContextHolder.getLocale());
     }
 }

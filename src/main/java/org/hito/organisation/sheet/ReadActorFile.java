@@ -5,27 +5,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.hito.identity.People;
-import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.RegisterOrganisation;
 import org.hito.platform.Sha256;
-import org.hito.spreadsheet.file.SheetReader;
+import org.hito.spreadsheet.mapping.Mapping;
+import org.hito.spreadsheet.mapping.MappingSummary;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Remark;
+import org.hito.spreadsheet.mapping.RowRanges;
 import org.hito.spreadsheet.table.Sheet;
+import org.hito.spreadsheet.upload.ImportProgress;
+import org.hito.spreadsheet.upload.Upload;
 import org.hito.workflow.task.FormCommands;
-import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads a file of organisations and says what is good and what is wrong in it; nothing comes into the register. */
+/** Validates the rows of an upload and stores them as a preview. The register does not change. */
 @Component
-public class ReadActorFile {
+class ReadActorFile {
 
-    private final SheetReader reader;
     private final SheetWords words;
-    private final BroughtFiles files;
-    private final ImportProgress progress;
-    private final Organisations organisations;
     private final KnownLines known;
     private final FoundCorrections corrections;
     private final Clashes clashes;
@@ -36,11 +36,7 @@ public class ReadActorFile {
     private final FormCommands commands;
 
     ReadActorFile(
-            SheetReader reader,
             SheetWords words,
-            BroughtFiles files,
-            ImportProgress progress,
-            Organisations organisations,
             KnownLines known,
             FoundCorrections corrections,
             Clashes clashes,
@@ -49,11 +45,7 @@ public class ReadActorFile {
             Clock clock,
             JsonMapper json,
             FormCommands commands) {
-        this.reader = reader;
         this.words = words;
-        this.files = files;
-        this.progress = progress;
-        this.organisations = organisations;
         this.known = known;
         this.corrections = corrections;
         this.clashes = clashes;
@@ -64,46 +56,38 @@ public class ReadActorFile {
         this.commands = commands;
     }
 
-    /** @throws ColumnsUnclear where neither the file nor what is told of it says enough */
-    @Transactional
-    public ActorImport read(String fileName, byte[] content, ColumnsTold told) {
-        organisations.mustBeKept();
-        try (ImportProgress.Running running = progress.begin(fileName)) {
-            Sheet sheet = sheet(fileName, content);
-            return read(files.keep(fileName, content), sheet, told, running);
-        }
-    }
-
-    /** What it holds, without sums and without what a file to mend says of its lines. */
-    Sheet sheet(String fileName, byte[] content) {
-        return reader.read(fileName, content, words::known)
-                .withoutSums(words::sum)
-                .withoutNotes(words::note);
-    }
-
-    /** The one that was read before makes room, unless it was confirmed. */
-    ActorImport read(BroughtFiles.Brought file, Sheet sheet, ColumnsTold told, ImportProgress.Running running) {
-        Columns columns = Columns.of(sheet, words, LocaleContextHolder.getLocale(), told);
-        sheet.mustHaveLines();
-        int lines = sheet.lines().size();
-        running.of(3 * lines);
-        List<ImportLine> judged = judged(sheet, columns, running);
-        running.at(2 * lines);
+    /** Replaces the user's previous preview, unless that was confirmed. */
+    ActorImport read(Upload upload, ImportProgress.Task progress) {
+        Columns columns = Columns.of(upload.mapping().sheet());
+        LineCheck check = new LineCheck(commands.form(RegisterOrganisation.class, null).schema(), columns, words, json);
+        Set<Integer> unchanged = known.of(columns);
+        List<Sheet.Line> others = columns.lines().stream().filter(it -> !unchanged.contains(it.number())).toList();
+        // Each row is validated, compared with similar names, and stored.
+        progress.expect(3 * others.size());
+        List<ImportLine> checked = new ArrayList<>();
+        progress.inBatches(others, batch -> batch.forEach(it -> checked.add(check.check(it))));
+        List<Integer> notFirms = IntStream.range(0, others.size())
+                .filter(it -> checked.get(it).good() && check.ignoresFirmData(others.get(it)))
+                .mapToObj(it -> others.get(it).number())
+                .toList();
+        List<ImportLine> judged = compareWithRegister(checked, columns, progress);
+        int lines = columns.lines().size();
         UUID person = people.current().id();
         UUID id = UUID.randomUUID();
         table.dropOpen(person);
         table.add(
                 new ActorImport(
                         id,
-                        file.fileName(),
-                        Sha256.hex(file.content()),
+                        upload.fileName(),
+                        Sha256.hex(upload.files().get(0).content()),
                         clock.instant(),
                         ActorImport.Status.PREVIEWED,
-                        file.id(),
+                        upload.id(),
                         columns.all(),
                         columns.unused(),
                         columns.kind(),
-                        sheet.left(),
+                        columns.mapped().sheet().left().stream().filter(it -> SkippedPart.of(it).isPresent()).toList(),
+ summary(upload.mapping(), notFirms),
                         lines,
                         0,
                         lines - judged.size(),
@@ -112,26 +96,27 @@ public class ReadActorFile {
                         0,
                         null),
                 person);
-        running.each(judged, some -> table.add(id, some));
+        progress.inBatches(judged, some -> table.add(id, some));
         return table.find(id, person).orElseThrow();
     }
 
-    /** All lines but those that say what the register says already. */
-    private List<ImportLine> judged(Sheet sheet, Columns columns, ImportProgress.Running running) {
-        LineCheck check =
-                new LineCheck(commands.form(RegisterOrganisation.class, null).schema(), columns, words, json);
-        Set<Integer> unchanged = known.of(sheet.lines(), columns);
-        List<ImportLine> checked = new ArrayList<>();
-        running.each(sheet.lines(), some -> some.stream()
-                .filter(it -> !unchanged.contains(it.number()))
-                .map(check::check)
-                .forEach(checked::add));
+    private static MappingSummary summary(Mapping mapping, List<Integer> notFirms) {
+        MappingSummary summary = MappingSummary.of(mapping);
+        List<Remark> remarks = new ArrayList<>(summary.remarks());
+        if (!notFirms.isEmpty()) {
+            remarks.add(Remark.of("FIRM_DATA_IGNORED", Message.of("actor.import.firms-only", RowRanges.of(notFirms))).inRows(notFirms));
+        }
+        return new MappingSummary(summary.sheets(), remarks);
+    }
+
+    /** Marks corrections, conflicts and similar names, and drops the rows that change nothing. */
+    private List<ImportLine> compareWithRegister(List<ImportLine> checked, Columns columns, ImportProgress.Task progress) {
         FoundCorrections.Found found = corrections.in(checked, columns.has(Column.KIND));
         return clashes.alike(
                 clashes.found(checked.stream()
                         .filter(it -> !found.same().contains(it.number()))
                         .map(it -> it.correcting(found.lines().get(it.number())))
                         .toList()),
-                () -> running.did(1));
+                () -> progress.advance(1));
     }
 }

@@ -90,7 +90,7 @@ public class RegisterExport {
             Column about = choices[0] instanceof ActorKind
                     ? Column.KIND
                     : choices[0] instanceof FirmSize ? Column.SIZE : Column.CHAIN_LINKS;
-            sheet.value(0, column, words.heading(about, locale));
+            sheet.value(0, column, words.word(about, locale));
             sheet.style(0, column).bold().set();
             sheet.width(column, WIDE);
             for (int i = 0; i < choices.length; i++) {
@@ -117,7 +117,7 @@ public class RegisterExport {
     }
 
     private List<String> headings(Locale locale) {
-        return COLUMNS.stream().map(it -> words.heading(it, locale)).toList();
+        return COLUMNS.stream().map(it -> words.word(it, locale)).toList();
     }
 
     private List<String> cells(Organisation it, Locale locale) {

@@ -1,89 +1,96 @@
 package org.hito.organisation.sheet;
 
-import java.util.regex.Pattern;
-import java.util.Arrays;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
-import org.hito.organisation.register.ClusterActor;
 import org.hito.organisation.register.FirmSize;
+import org.hito.spreadsheet.mapping.ImportTarget;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Vocabulary;
 import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** Words that people write into headings and cells, in both languages whatever the reader speaks; case and accents are free. */
+/** The headings and cell values of files of organisations. Both languages are recognised, whichever the user has chosen. */
 @Component
-public class SheetWords {
+class SheetWords {
 
-    private static final List<Locale> LOCALES = List.of(Locale.forLanguageTag("es"), Locale.ENGLISH);
-    private static final Pattern LIST_SEPARATOR = Pattern.compile("[,;/|\\n]");
+    private static final Pattern LIST_SEPARATOR = Pattern.compile("[,;/|\n]");
 
     private final MessageSource texts;
-    private final Map<String, Column> columns = new HashMap<>();
-    private final Map<String, ActorKind> kinds = new HashMap<>();
-    private final Map<String, FirmSize> sizes = new HashMap<>();
-    private final Map<String, ChainLink> links = new HashMap<>();
-    private final Map<String, Boolean> answers = new HashMap<>();
-    private final Set<String> sums;
-    private final Set<String> notes;
+    private final Vocabulary<Column> columns;
+    private final Vocabulary<ActorKind> kinds;
+    private final Vocabulary<FirmSize> sizes;
+    private final Vocabulary<ChainLink> links;
+    private final Vocabulary<Hint> hints = new Vocabulary<>();
 
-    SheetWords(MessageSource texts) {
-        this.texts = texts;
-        learn(columns, Column.values(), true);
-        learn(kinds, ActorKind.values(), false);
-        learn(sizes, FirmSize.values(), true);
-        learn(links, ChainLink.values(), false);
-        sums = Set.copyOf(words("actor.import.sums", LOCALES));
-        notes = Set.copyOf(words("actor.import.what", LOCALES));
-        for (Locale locale : LOCALES) {
-            words("actor.yes", locale).forEach(it -> answers.put(it, true));
-            words("actor.import.yes.also", locale).forEach(it -> answers.put(it, true));
-            words("actor.no", locale).forEach(it -> answers.put(it, false));
-            words("actor.import.no.also", locale).forEach(it -> answers.put(it, false));
+    /** What a heading says beyond its {@link Column}. */
+    enum Hint {
+        /** The error messages in a download of invalid rows. */
+        ERRORS("actor.import.what"),
+        SURNAME("actor.import.heading.surname"),
+        /** The name of a person or of an organisation. */
+        ANY_NAME("Column.NAME"),
+        /** One of the organisation's chain links, not all of them. */
+        ONE_LINK("actor.import.heading.one-link");
+
+        private final String key;
+
+        Hint(String key) {
+            this.key = key;
         }
     }
 
-    /** How many headings of a line say something to us. */
-    int known(List<String> headings) {
-        return (int) headings.stream()
-                .map(this::column)
-                .filter(Objects::nonNull)
-                .distinct()
-                .count();
+    SheetWords(MessageSource texts) {
+        this.texts = texts;
+        columns = Vocabulary.of(texts, Column.class);
+        kinds = Vocabulary.of(texts, ActorKind.class);
+        sizes = Vocabulary.of(texts, FirmSize.class);
+        links = Vocabulary.of(texts, ChainLink.class);
+        for (Hint hint : Hint.values()) {
+            hints.add(hint, Vocabulary.words(texts, hint.key));
+        }
     }
 
-    /** A line below the list that adds it up, such as "Total: 5". */
-    boolean sum(Sheet.Line line) {
-        return sums.contains(key(line.label()));
+    Vocabulary<Column> columns() {
+        return columns;
     }
 
-    /** The heading of what a file to mend says of its lines. */
-    boolean note(String heading) {
-        return notes.contains(key(heading));
+    boolean is(String heading, Hint hint) {
+        return hints.find(heading) == hint;
     }
 
-    @Nullable
-    Column column(String heading) {
-        return columns.get(key(heading));
+    /**
+     * The field key of each column. In a contact export, "Name" beside a surname is the person's, and the organisation has a column
+     * of its own.
+     */
+    List<@Nullable String> recognise(ImportTarget target, Sheet sheet) {
+        List<@Nullable String> keys = new ArrayList<>(target.recognise(sheet));
+        List<String> header = sheet.header();
+        boolean contacts = header.stream().anyMatch(it -> is(it, Hint.SURNAME))
+                && header.stream().anyMatch(it -> columns.find(it) == Column.NAME && !is(it, Hint.ANY_NAME));
+        if (contacts) {
+            IntStream.range(0, header.size()).filter(it -> is(header.get(it), Hint.ANY_NAME)).forEach(it -> keys.set(it, null));
+        }
+        return keys;
     }
 
-    /** The constant that is meant, or what was written, which the form then refuses. */
-    public String kind(String written) {
+    /** The name of the constant that is meant. An unknown word is returned as it is, and the form then rejects it. */
+    String kind(String written) {
         return constant(kinds, written);
     }
 
-    public String size(String written) {
+    String size(String written) {
         return constant(sizes, written);
     }
 
-    /** The same for each of the chain links that a cell lists. */
-    public List<String> links(String written) {
+    /** Like {@link #kind}, for each of the chain links that a cell lists. */
+    List<String> links(String written) {
         return LIST_SEPARATOR
                 .splitAsStream(written)
                 .map(String::strip)
@@ -93,67 +100,16 @@ public class SheetWords {
                 .toList();
     }
 
-    /** The normalised headings of a form field that describes an organisation; none for other fields. */
-    public List<String> headings(String fieldKey) {
-        String field = fieldKey.equals("chainLink") ? Column.CHAIN_LINKS.field() : fieldKey;
-        return columns.entrySet().stream()
-                .filter(it -> it.getValue() != Column.CHECK_DIGIT && it.getValue().field().equals(field))
-                .map(Map.Entry::getKey)
-                .toList();
-    }
-
-    @Nullable
-    Boolean answer(String written) {
-        return answers.get(key(written));
-    }
-
-    /** In the language of the reader. */
-    String heading(Column column, Locale locale) {
-        return text("Column." + column, locale);
-    }
-
     String word(@Nullable Enum<?> constant, Locale locale) {
-        return constant == null ? "" : text(constant.getDeclaringClass().getSimpleName() + "." + constant, locale);
+        return constant == null ? "" : texts.getMessage(Message.of(constant).key(), null, locale);
     }
 
     String word(@Nullable Boolean answer, Locale locale) {
-        return answer == null ? "" : text(answer ? "actor.yes" : "actor.no", locale);
+        return answer == null ? "" : texts.getMessage(answer ? "actor.yes" : "actor.no", null, locale);
     }
 
-    private static String constant(Map<String, ? extends Enum<?>> known, String written) {
-        Enum<?> meant = known.get(key(written));
+    private static String constant(Vocabulary<? extends Enum<?>> known, String written) {
+        Enum<?> meant = known.find(written);
         return meant == null ? written : meant.name();
-    }
-
-    private <E extends Enum<E>> void learn(Map<String, E> known, E[] constants, boolean also) {
-        for (E constant : constants) {
-            String code = constant.getDeclaringClass().getSimpleName() + "." + constant;
-            known.put(key(constant.name()), constant);
-            for (Locale locale : LOCALES) {
-                words(code, locale).forEach(it -> known.put(it, constant));
-                if (also) {
-                    words(code + ".also", locale).forEach(it -> known.put(it, constant));
-                }
-            }
-        }
-    }
-
-    private List<String> words(String code, List<Locale> locales) {
-        return locales.stream().flatMap(it -> words(code, it).stream()).toList();
-    }
-
-    private List<String> words(String code, Locale locale) {
-        return Arrays.stream(text(code, locale).split("\\|"))
-                .map(SheetWords::key)
-                .toList();
-    }
-
-    private String text(String code, Locale locale) {
-        return Objects.requireNonNull(texts.getMessage(code, null, locale));
-    }
-
-    /** Case, accents and punctuation are free. */
-    static String key(String written) {
-        return ClusterActor.normalised(written);
     }
 }

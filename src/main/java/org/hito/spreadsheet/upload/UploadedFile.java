@@ -37,7 +37,7 @@ public record UploadedFile(String name, byte[] content) {
         return new UploadedFile("", text.getBytes(StandardCharsets.UTF_8));
     }
 
-    Workbook open(SheetReader reader) {
+    public Workbook open(SheetReader reader) {
         return name.isEmpty() ? reader.paste(new String(content, StandardCharsets.UTF_8)) : reader.open(name, content);
     }
 

@@ -1,16 +1,12 @@
 package org.hito.workflow.task;
 
 import jakarta.servlet.http.HttpServletRequest;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.document.UploadDocument;
 import org.hito.form.FormBody;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
@@ -18,6 +14,7 @@ import org.hito.form.GridView;
 import org.hito.form.RowRule;
 import org.hito.platform.BadInput;
 import org.hito.platform.ProblemException;
+import org.hito.spreadsheet.upload.UploadedFile;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -107,17 +104,7 @@ class FormGrids {
         if ((file == null) == pasted.isBlank()) {
             throw new BadInput("problem.grid-source");
         }
-        if (file == null) {
-            // The reader takes the separator from the first line. It must not be a comma, because names contain commas.
-            String text = (pasted.contains("\t") ? "\t\n" : ";\n") + pasted;
-            return rows.read(list, existing, list.label() + ".txt", text.getBytes(StandardCharsets.UTF_8));
-        }
-        try {
-            String name = UploadDocument.safe(Objects.requireNonNullElse(file.getOriginalFilename(), ""));
-            return rows.read(list, existing, name, file.getBytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return rows.read(list, existing, file == null ? UploadedFile.pasted(pasted) : UploadedFile.of(file));
     }
 
     /** Blank rows are dropped. New rows get indexes beyond any that a page sends; reading the parameters closes the gap. */

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.form.FormField;
 import org.hito.form.GridView;
+import org.hito.spreadsheet.upload.UploadedFile;
 import tools.jackson.databind.JsonNode;
 
 /** Imports and assesses the rows of a list with the property {@code grid}. Each row is an organisation. */
@@ -16,8 +17,8 @@ public interface GridRows {
      */
     record Imported(List<Map<String, String>> rows, List<String> warnings) {}
 
-    /** Reads a CSV or XLSX file, skipping organisations that are among the existing rows. */
-    Imported read(FormField list, JsonNode existing, String fileName, byte[] content);
+    /** Reads a spreadsheet or pasted cells, skipping organisations that are among the existing rows. */
+    Imported read(FormField list, JsonNode existing, UploadedFile file);
 
     /** The verdicts by row index. The rows are not validated yet, and nothing is stored. */
     Map<Integer, GridView.Verdict> verdicts(UUID initiative, FormField list, JsonNode rows);

@@ -119,7 +119,7 @@ class ActorGridTest {
                         .param("_tick.actors", "constituted"));
 
         assertThat(page)
-                .contains("Filas agregadas: 3", "«Teléfono»", "Se omitió «" + firm + "»", "«&lt;b&gt;otro&lt;/b&gt;»")
+                .contains("Filas agregadas: 3", "Teléfono (E)", "«Afiliados»", "Se omitió «" + firm + "»", "«&lt;b&gt;otro&lt;/b&gt;»")
                 .contains("Elegible: 1 · Faltan datos: 2 · No elegible: 1");
     }
 
@@ -129,6 +129,32 @@ class ActorGridTest {
 
         assertThat(page).contains("Filas agregadas: 2", "value=\"Uno, Dos y Cía\"");
         assertThat(scene.waiting(stage)).contains("identify-actors");
+    }
+
+    @Test
+    void pastedRowsNameWhatTheyLoseOnceWithACount() {
+        String pasted = """
+                Nombre\tEslabones de la cadena\tMunicipio
+                Uno\tMaquinaria y equipo; Infraestructura\t#N/A
+                Dos\t\t#N/A
+                Fuente: la cámara
+                """;
+
+        assertThat(Answer.of(mvc, 200, press("import:actors").param("_pasted.actors", pasted)))
+                .contains("Filas agregadas: 2", "Se tomó el primero", "«Fuente: la cámara»", "2 filas: 2–3")
+                .containsOnlyOnce("«#N/A»");
+    }
+
+    @Test
+    void rowsWithoutHeadingsFollowTheOrderOfTheList() {
+        assertThat(Answer.of(mvc, 200, press("import:actors").param("_pasted.actors", "Uno\nDos\tEmpresa\tBello")))
+                .contains("Filas agregadas: 2", "value=\"Uno\"", "value=\"Bello\"");
+    }
+
+    @Test
+    void twoNameColumnsAreNotGuessedBetween() {
+        assertThat(Answer.of(mvc, 200, press("import:actors").param("_pasted.actors", "Nombre\tEmpresa\nInés\tMieles")))
+                .contains("hf-grid-report hf-error", "Nombre (A), Empresa (B)");
     }
 
     @Test

@@ -17,9 +17,11 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.hito.audit.AuditStream;
 import org.hito.audit.TrailVerifier;
+import org.hito.platform.PlainName;
 import org.hito.platform.TaxId;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.table.Sheet;
+import org.hito.spreadsheet.upload.ImportProgress;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
@@ -92,7 +94,7 @@ class ActorImportTest {
 
         String id = JsonPath.read(read, "$.id");
         String page = Answer.of(mvc, 200, get("/actors/imports/" + id).with(as.visitor("professional")));
-        assertThat(page).contains("963 líneas listas", "Línea 135", "dígito de verificación");
+        assertThat(page).contains("963 líneas listas", "135, 1080, 2025", "dígito de verificación");
         String done = send(200, "professional", post("/api/actor-imports/" + id + "/confirm"), null);
         assertThat(JsonPath.<Integer>read(done, "$.imported")).isEqualTo(4_963);
         assertThat(count()).isEqualTo(before + 4_963);
@@ -175,12 +177,10 @@ class ActorImportTest {
                 .contains("BENEFICIARIO " + mark, "Alfarería " + mark, "Chía");
         assertThat(Answer.of(
                         mvc,
-                        400,
-                        post(asks)
-                                .param("column", "NAME", "NAME", "")
+                        422, post(asks).param("column.A", "NAME").param("column.B", "NAME")
                                 .param("kind", "FIRM")
                                 .with(as.visitor("director"))))
-                .contains("«Nombre» está dos veces");
+                .contains("Varias columnas pueden ser «Nombre»");
         String read = answered(asks, "FIRM", "NAME", "TAX_ID", "MUNICIPALITY");
         assertThat(Answer.of(mvc, 200, get(read).with(as.visitor("director")))).contains("Importar la línea lista");
 
@@ -279,8 +279,8 @@ class ActorImportTest {
 
     private String answered(String asks, String kind, String... columns) throws Exception {
         MockHttpServletRequestBuilder answer = post(asks).param("kind", kind);
-        if (columns.length > 0) {
-            answer.param("column", columns);
+        for (int i = 0; i < columns.length; i++) {
+            answer.param("column." + Sheet.letter(i), columns[i]);
         }
         return mvc.perform(answer.with(as.visitor("director")).with(csrf()))
                 .andReturn()
@@ -291,14 +291,14 @@ class ActorImportTest {
     @Test
     void a_file_that_is_under_way_is_shown_and_not_read_again() {
         byte[] list = "Nombre;Tipo\nUna;Empresa\n".getBytes(StandardCharsets.UTF_8);
-        try (ImportProgress.Running running =
+        try (ImportProgress.Task running =
                 community.as(as.view("director").id(), () -> progress.begin("larga.csv"))) {
-            running.of(4);
-            running.did(1);
+            running.expect(4);
+            running.advance(1);
 
-            assertThat(bring(409, "director", "larga.csv", list)).contains("«larga.csv» todavía está en curso");
+            assertThat(bring(409, "director", "larga.csv", list)).contains("sigue en curso");
             assertThat(Answer.of(mvc, 200, get("/actors/imports").with(as.visitor("director"))))
-                    .contains("«larga.csv» va en el 25 %");
+                    .contains("larga.csv: 25 %");
         }
         bring("director", "larga.csv", list);
     }
@@ -339,8 +339,8 @@ class ActorImportTest {
     void a_file_that_cannot_be_read_says_why() {
         assertThat(bring(400, "director", "a.csv", "NIT;Tipo\n1;FIRM".getBytes(StandardCharsets.UTF_8)))
                 .contains("Nombre");
-        assertThat(bring(400, "director", "a.csv", "Nombre;Tipo;Razón social\n".getBytes(StandardCharsets.UTF_8)))
-                .contains("dos veces");
+        assertThat(bring(400, "director", "a.csv", "Nombre;Tipo;Razón social\nUna;FIRM;Otra\n".getBytes(StandardCharsets.UTF_8)))
+                .contains("Nombre (A), Razón social (C)");
         bring(400, "director", "a.csv", new byte[0]);
         bring(415, "director", "a.xls", new byte[] {1});
         bring(415, "director", "a.xlsx", new byte[] {1, 2, 3});
@@ -374,6 +374,10 @@ class ActorImportTest {
                 "{'name':'Telares %s S.A.S.','taxId':'%s','kind':'FIRM','size':'LARGE','chainLinks':['MACHINERY','DISTRIBUTION'],"
                         + "'anchor':true,'constituted':true,'municipality':'Itagüí'}",
                 "{'name':'Sin Número %s','kind':'FIRM','constituted':false}",
+                "{'name':'=SUMA(1;2) %s','kind':'FIRM','municipality':'-Bello'}",
+                "{'name':'@Casa  <b>&amp; 陶 _x0041_ %s','kind':'MEDIA','municipality':'Bogotá, D.C.'}",
+                "{'name':'Total %s','kind':'FIRM'}",
+                "{'name':'Fuente: agua %s','kind':'FIRM'}",
                 "{'name':'Universidad, \"Ñ\" %s','kind':'ACADEMIA'}")) {
             send(
                     201,
@@ -394,10 +398,10 @@ class ActorImportTest {
         int before = count();
 
         for (String file : List.of("csv", "xlsx")) {
-            for (String language : List.of("es", "en")) {
+            for (String language : List.of("es", "en", "es&excel=true")) {
                 byte[] exported = file("director", "/api/actors." + file + "?q=" + mark + "&lang=" + language);
                 String read = bring("professional", "actors." + file, exported);
-                assertThat(JsonPath.<Integer>read(read, "$.unchanged")).as(read).isEqualTo(4);
+                assertThat(JsonPath.<Integer>read(read, "$.unchanged")).as(read).isEqualTo(8);
                 assertThat(JsonPath.<Integer>read(read, "$.bad")).isZero();
                 assertThat(JsonPath.<Integer>read(read, "$.good")).isZero();
                 String id = JsonPath.read(read, "$.id");
@@ -411,8 +415,21 @@ class ActorImportTest {
         String changed = new String(file("director", "/api/actors.csv?q=" + mark), StandardCharsets.UTF_8)
                 .replace("Itagüí", "Bello");
         String read = bring("professional", "a.csv", changed.getBytes(StandardCharsets.UTF_8));
-        assertThat(JsonPath.<Integer>read(read, "$.unchanged")).isEqualTo(3);
+        assertThat(JsonPath.<Integer>read(read, "$.unchanged")).isEqualTo(7);
         assertThat(JsonPath.<Integer>read(read, "$.bad")).isEqualTo(1);
+    }
+
+    @Test
+    void a_row_of_an_organisation_that_was_merged_into_another_is_already_registered() {
+        String name = "Absorbida " + UUID.randomUUID();
+        jdbc.sql("""
+                WITH kept AS (INSERT INTO organisation (id, name, name_key) VALUES (gen_random_uuid(), :name || ' 2', :key || ' 2') RETURNING id)
+                INSERT INTO organisation (id, name, name_key, kind, merged_into) SELECT gen_random_uuid(), :name, :key, 'FIRM', id FROM kept
+                """).param("name", name).param("key", PlainName.of(name)).update();
+
+        String read = bring("director", "organisation.csv", ("name,kind,anchor\n" + name + ",FIRM,false\n").getBytes(StandardCharsets.UTF_8));
+
+        assertThat(JsonPath.<Integer>read(read, "$.unchanged")).isEqualTo(1);
     }
 
     private static String good(int line, String mark) {

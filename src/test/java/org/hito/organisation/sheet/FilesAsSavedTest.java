@@ -14,6 +14,9 @@ import org.dhatim.fastexcel.Worksheet;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.BadInput;
 import org.hito.spreadsheet.file.SheetReader;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.Mapping;
+import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.table.LeftOut;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.testing.HitoTest;
@@ -34,6 +37,9 @@ class FilesAsSavedTest {
 
     @Autowired
     SheetWords words;
+
+    @Autowired
+    OrganisationSchema schema;
 
     @Autowired
     DeployedForms forms;
@@ -88,11 +94,11 @@ class FilesAsSavedTest {
             line(book.newWorksheet("Notas"), 0, "Fuente: registro mercantil");
         });
 
-        Sheet sheet = read("a.xlsx", saved).withoutSums(words::sum);
+        Sheet sheet = read("a.xlsx", saved);
 
         assertThat(sheet.lines()).extracting(Sheet.Line::number).containsExactly(5);
         assertThat(sheet.left())
-                .containsExactly(
+                .containsExactlyInAnyOrder(
                         new LeftOut(LeftOut.Kind.TITLE, 1, "CÁMARA DE COMERCIO DE LA SABANA"),
                         new LeftOut(LeftOut.Kind.TITLE, 2, "Empresas renovadas a 30 de junio"),
                         new LeftOut(LeftOut.Kind.SHEET, 0, "Notas"),
@@ -170,24 +176,24 @@ class FilesAsSavedTest {
 
     @Test
     void a_list_that_tells_no_kind_asks_for_one() {
-        Sheet sheet = read("a.csv", "Razón social;NIT\nAlfarería;901850004\n".getBytes(StandardCharsets.UTF_8));
+        String text = "Razón social;NIT\nAlfarería;901850004\n";
 
-        assertThatThrownBy(() -> Columns.of(sheet, words, SPANISH, ColumnsTold.NOTHING))
-                .isInstanceOf(ColumnsUnclear.class);
-        assertThat(Columns.of(sheet, words, SPANISH, new ColumnsTold(null, ActorKind.ACADEMIA))
-                        .of(sheet.lines().get(0), Column.KIND))
-                .isEqualTo("ACADEMIA");
+        assertThat(map(text, null).openQuestions()).extracting(Question::key).containsExactly("kind");
+        assertThat(check(text, ActorKind.ACADEMIA).facts().kind()).isEqualTo(ActorKind.ACADEMIA);
     }
 
     private ImportLine check(String text, ActorKind kind) {
-        Sheet sheet = read("a.csv", text.getBytes(StandardCharsets.UTF_8));
-        Columns columns = Columns.of(sheet, words, SPANISH, new ColumnsTold(null, kind));
+        Columns columns = Columns.of(map(text, kind).sheet());
         return new LineCheck(forms.latest("register-actor").schema(), columns, words, json)
-                .check(sheet.lines().get(0));
+                .check(columns.lines().get(0));
+    }
+
+    private Mapping map(String text, ActorKind kind) {
+        return Mapping.of(schema, List.of(new SheetReader().open("a.csv", text.getBytes(StandardCharsets.UTF_8))), Answers.NONE.with("kind", kind));
     }
 
     private Sheet read(String name, byte[] content) {
-        return new SheetReader().read(name, content, words::known);
+        return new SheetReader().read(name, content, schema::knownHeadings);
     }
 
     private interface Filling {

@@ -2,7 +2,6 @@ package org.hito.organisation.sheet.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
-import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import org.hito.command.NotACommand;
@@ -10,13 +9,15 @@ import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.sheet.ActorImport;
 import org.hito.organisation.sheet.ActorImports;
 import org.hito.organisation.sheet.Column;
-import org.hito.organisation.sheet.ColumnsTold;
 import org.hito.organisation.sheet.FileCorrections;
-import org.hito.organisation.sheet.ReadActorFile;
+import org.hito.organisation.sheet.OrganisationImporter;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.spreadsheet.upload.ImportOptions;
+import org.hito.spreadsheet.upload.UploadedFile;
 import org.jspecify.annotations.Nullable;
+import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -32,13 +33,13 @@ import org.springframework.web.multipart.MultipartFile;
 @RequestMapping("/api/actor-imports")
 class ImportApi {
 
-    private final ReadActorFile reading;
+    private final OrganisationImporter importer;
     private final ActorImports imports;
     private final FileCorrections corrections;
     private final ImportJson json;
 
-    ImportApi(ReadActorFile reading, ActorImports imports, FileCorrections corrections, ImportJson json) {
-        this.reading = reading;
+    ImportApi(OrganisationImporter importer, ActorImports imports, FileCorrections corrections, ImportJson json) {
+        this.importer = importer;
         this.imports = imports;
         this.corrections = corrections;
         this.json = json;
@@ -48,7 +49,7 @@ class ImportApi {
     @PostMapping(consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     @Operation(
             summary =
-                    "Reads a CSV or XLSX file and says line by line what is wrong in it; nothing is registered yet. A file"
+                    "Reads a spreadsheet and says line by line what is wrong in it; nothing is registered yet. A file"
                             + " that was read before and not confirmed is forgotten")
     ResponseEntity<ImportJson.Read> preview(
             @RequestParam MultipartFile file,
@@ -62,9 +63,9 @@ class ImportApi {
                                             + " the headings say it")
                     @RequestParam(required = false)
                     @Nullable
-                    List<@Nullable Column> columns)
-            throws IOException {
-        ActorImport read = reading.read(UploadedSheet.name(file), file.getBytes(), new ColumnsTold(columns, kind));
+                    List<@Nullable Column> columns,
+            @ParameterObject ImportOptions options) {
+        ActorImport read = importer.read(UploadedFile.of(file), options.toAnswers().withColumns(columns), kind);
         return ResponseEntity.created(URI.create("/api/actor-imports/" + read.id()))
                 .body(json.view(read));
     }
@@ -76,7 +77,7 @@ class ImportApi {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         ActorImport read = find(id);
-        return json.of(read, imports.wrong(read, after, limit == null ? PageLimit.MAX : PageLimit.of(limit)));
+        return json.of(read, after, limit == null ? PageLimit.MAX : PageLimit.of(limit));
     }
 
     @GetMapping("/{id}/similar")

@@ -2,19 +2,26 @@ package org.hito.organisation.sheet.web;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.OffsetDateTime;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.command.ApiView;
 import org.hito.form.FieldError;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.sheet.ActorImport;
 import org.hito.organisation.sheet.ActorImports;
 import org.hito.organisation.sheet.ImportLine;
+import org.hito.organisation.sheet.SkippedPart;
 import org.hito.organisation.sheet.TakenColumn;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.mapping.ImportWarning;
+import org.hito.spreadsheet.mapping.ProblemGroup;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -36,6 +43,8 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
      * @param digits good lines whose tax id came without its check digit, which was worked out
      * @param imported how many lines came into the register, or null
      * @param problems lines that are wrong, in the order of the file; the first 200, {@code next} is the key of the others
+     * @param problemGroups each error once, with its count and rows; only on the first page
+     * @param warnings every assumption, and everything in the file that was not used
      */
     record Read(
             UUID id,
@@ -46,7 +55,7 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
             List<TakenColumn> columns,
             List<String> unused,
             @Nullable ActorKind kind,
-            List<LeftOut> left,
+            List<SkippedPart> left,
             int lines,
             int good,
             int bad,
@@ -56,7 +65,9 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
             int digits,
             @Nullable Integer imported,
             List<Line> problems,
-            @Nullable String next) {}
+            @Nullable String next,
+ List<ProblemGroup> problemGroups,
+ List<ImportWarning> warnings) {}
 
     /** @param line as a spreadsheet counts, the header is 1 */
     record Line(int line, @Nullable String name, List<Error> errors, @Nullable String similar) {}
@@ -66,13 +77,9 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
      * @param heading of its column in the file, if it has one
      */
     @Schema(name = "ImportError")
-    public record Error(String field, String code, String message, @Nullable String heading) {
+    public record Error(String field, String code, String message, @Nullable String heading) {}
 
-        /** The column that it is about, whichever of several words in its cell. */
-        public String column() {
-            return field.replaceFirst("\\[.*", "");
-        }
-    }
+    private static final int MAX_VARIANTS = 3;
 
     private final MessageSource messages;
     private final CommunityCalendar calendar;
@@ -86,10 +93,11 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
 
     @Override
     public Read view(ActorImport file) {
-        return of(file, imports.wrong(file, null, PageLimit.MAX));
+        return of(file, null, PageLimit.MAX);
     }
 
-    Read of(ActorImport it, PageOf<ImportLine> wrong) {
+    Read of(ActorImport it, @Nullable String after, int limit) {
+        PageOf<ImportLine> wrong = imports.wrong(it, after, limit);
         return new Read(
                 it.id(),
                 it.fileName(),
@@ -99,7 +107,7 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
                 it.columns(),
                 it.unused(),
                 it.kind(),
-                it.left(),
+                it.left().stream().flatMap(part -> SkippedPart.of(part).stream()).toList(),
                 it.lines(),
                 it.good(),
                 it.bad(),
@@ -109,7 +117,31 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
                 it.digits(),
                 it.imported(),
                 wrong.map(line -> line(it, line)).items(),
-                wrong.next());
+                wrong.next(),
+                after == null ? problemGroups(it) : List.of(),
+                it.understood().warnings(messages));
+    }
+
+    /** A conflict names its other row or organisation. Many conflicts of a kind share a general message instead. */
+    List<ProblemGroup> problemGroups(ActorImport read) {
+        List<ImportLine> lines = read.bad() == read.corrections() ? List.of() : imports.toMend(read);
+        Map<String, List<FieldError>> variants = lines.stream()
+                .flatMap(it -> it.errors().stream())
+                .distinct()
+                .collect(Collectors.groupingBy(FieldError::messageKey));
+        Locale locale = LocaleContextHolder.getLocale();
+        Map<FieldError, String> texts = new HashMap<>();
+        variants.forEach((key, errors) -> {
+            String general = errors.size() > MAX_VARIANTS ? messages.getMessage(key + ".many", null, null, locale) : null;
+            errors.forEach(it -> texts.put(it, general == null ? it.message(messages, locale) : general));
+        });
+        return ProblemGroup.of(lines.stream().flatMap(line -> line.errors().stream()
+                .map(it -> new ProblemGroup.Occurrence(
+                        line.number(),
+                        read.label(it.field()).in(messages),
+                        Objects.requireNonNull(texts.get(it)),
+                        Objects.requireNonNullElse(line.name(), "")))
+                .distinct()));
     }
 
     Line line(ActorImport read, ImportLine it) {

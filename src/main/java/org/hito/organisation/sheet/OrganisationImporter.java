@@ -1,0 +1,74 @@
+package org.hito.organisation.sheet;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.Organisations;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.ImportSchema;
+import org.hito.spreadsheet.table.Sheet;
+import org.hito.spreadsheet.upload.ImportProgress;
+import org.hito.spreadsheet.upload.Importer;
+import org.hito.spreadsheet.upload.Imports;
+import org.hito.spreadsheet.upload.Upload;
+import org.hito.spreadsheet.upload.UploadedFile;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.stereotype.Component;
+
+/** Connects the register of organisations to the common import flow. */
+@Component
+public class OrganisationImporter implements Importer {
+
+    private final Imports flow;
+    private final OrganisationSchema schema;
+    private final ReadActorFile reading;
+    private final Organisations organisations;
+    private final MessageSource texts;
+
+    OrganisationImporter(Imports flow, OrganisationSchema schema, ReadActorFile reading, Organisations organisations, MessageSource texts) {
+        this.flow = flow;
+        this.schema = schema;
+        this.reading = reading;
+        this.organisations = organisations;
+        this.texts = texts;
+    }
+
+    /**
+     * Uploads and previews a file in one step, for callers who cannot be asked about its columns.
+     *
+     * @param kind of all rows, if no column has it
+     */
+    public ActorImport read(UploadedFile file, Answers answers, @Nullable ActorKind kind) {
+        return flow.store(this, null, List.of(file), answers.with(OrganisationSchema.KIND, kind), (upload, progress) -> {
+            upload.mapping().requireValid(texts);
+            return reading.read(upload, progress);
+        });
+    }
+
+    /** Parses a stored upload again. */
+    Sheet sheet(UUID upload) {
+        return flow.open(this, upload).mapping().sheet().sheet();
+    }
+
+    @Override
+    public String name() {
+        return "organisations";
+    }
+
+    @Override
+    public ImportSchema authorisedSchema(@Nullable UUID scope) {
+        organisations.mustBeKept();
+        return schema;
+    }
+
+    @Override
+    public String uploadPath(@Nullable UUID scope) {
+        return "/actors/imports";
+    }
+
+    @Override
+    public String preview(Upload upload, ImportProgress.Task progress) {
+        return uploadPath(null) + "/" + reading.read(upload, progress).id();
+    }
+}

@@ -1,0 +1,70 @@
+package org.hito.organisation.sheet;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.hito.organisation.register.ActorKind;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.ImportField;
+import org.hito.spreadsheet.mapping.ImportSchema;
+import org.hito.spreadsheet.mapping.ImportTarget;
+import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Question;
+import org.hito.spreadsheet.table.Sheet;
+import org.hito.spreadsheet.table.Workbook;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** The columns of a file of organisations. A file without a column for the kind of actor needs one kind for all its rows. */
+@Component
+class OrganisationSchema implements ImportSchema {
+
+    static final String KIND = "kind";
+
+    private final SheetWords words;
+    private final ImportTarget target;
+
+    OrganisationSchema(SheetWords words) {
+        this.words = words;
+        target = new ImportTarget(
+                "organisations",
+                Message.of("actor.register.title"),
+                Stream.of(Column.values()).map(OrganisationSchema::field).toList(),
+                words.columns().map(Column::name));
+    }
+
+    private static ImportField field(Column column) {
+        ImportField field = ImportField.of(column, ImportField.Type.TEXT);
+        return column == Column.NAME ? field.asRequired() : field;
+    }
+
+    @Override
+    public List<ImportTarget> targets() {
+        return List.of(target);
+    }
+
+    @Override
+    public Sheet sheet(Workbook workbook, @Nullable String name, @Nullable Integer headingRow) {
+        return ImportSchema.super.sheet(workbook, name, headingRow).withoutNotes(it -> words.is(it, SheetWords.Hint.ERRORS));
+    }
+
+    @Override
+    public List<@Nullable String> proposeColumns(ImportTarget target, Sheet sheet, Answers answers) {
+        return words.recognise(target, sheet);
+    }
+
+    @Override
+    public List<Question> questions(MappedSheet sheet) {
+        if (sheet.has(Column.KIND.name())) {
+            return List.of();
+        }
+        List<Question.Option> kinds = Stream.of(ActorKind.values()).map(Question.Option::of).toList();
+        return List.of(Question.of(KIND, Message.of("actor.import.columns.kind"), kinds, sheet.answers()));
+    }
+
+    @Override
+    public Set<String> rememberedQuestions() {
+        return Set.of(KIND);
+    }
+}

@@ -1,0 +1,32 @@
+package org.hito.organisation.sheet;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.Optional;
+import org.hito.spreadsheet.table.LeftOut;
+
+/**
+ * A row or sheet that was not read, as the REST API lists it.
+ *
+ * @param kind the nearest of the three released kinds
+ * @param reason the exact kind, which is also the code of its warning
+ */
+@Schema(name = "LeftOut")
+public record SkippedPart(Kind kind, int line, String words, String reason) {
+
+    public enum Kind {
+        TITLE,
+        TOTAL,
+        SHEET
+    }
+
+    /** Empty for a part that was read, such as a hidden row. */
+    public static Optional<SkippedPart> of(LeftOut part) {
+        Optional<Kind> kind = switch (part.kind()) {
+            case TITLE, REPEATED_HEADING -> Optional.of(Kind.TITLE);
+            case TOTAL, FOOTNOTE -> Optional.of(Kind.TOTAL);
+            case SHEET, HIDDEN_SHEET -> Optional.of(Kind.SHEET);
+            default -> Optional.empty();
+        };
+        return kind.map(it -> new SkippedPart(it, part.line(), part.words(), part.kind().name()));
+    }
+}
