@@ -10,6 +10,7 @@
             "creation :: *",
             "document",
             "document :: *",
+            "spreadsheet :: *",
             "firms",
             "firms :: *",
             "form",

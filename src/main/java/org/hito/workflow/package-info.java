@@ -9,6 +9,7 @@
             "command",
             "document",
             "document :: *",
+            "spreadsheet :: *",
             "form",
             "form :: *",
             "identity",
