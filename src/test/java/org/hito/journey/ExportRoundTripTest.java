@@ -69,7 +69,9 @@ class ExportRoundTripTest {
     private void assertNobodyIsNew(String name, byte[] file) {
         JsonNode read = upload("admin", "/api/invitation-lists", name, file);
 
-        PEOPLE
+        assertThat(read.path("known")).isNotEmpty();
+        assertThat(read.path("ready")).isEmpty();
+        assertThat(read.path("wrong")).isEmpty();
     }
 
     private byte[] download(String user, String path, String language) throws Exception {
