@@ -122,18 +122,15 @@ final class HeadingRows {
         if (!leadingUndivided) {
             return recognised == lower.filled();
         }
+        boolean onlyUnderMergedGroups = upper.typed(groups[0] + 1).copy() && lower.width() <= groups[groups.length - 1] + 2;
         return isPeriod(upper.cell(groups[0]))
                 || recognised * 2L > lower.filled()
-                || leading.length > 0 && (recognised > 0 || upper.typed(groups[0] + 1).copy() && lower.width() <= lastOf(groups) + 2);
+                || leading.length > 0 && (recognised > 0 || onlyUnderMergedGroups);
     }
 
     private boolean hasPartsOfYearBelow(Line row) {
         int next = rows.indexOf(row) + 1;
         return next < rows.size() && isPartOfYear(rows.get(next).cell(row.firstColumn()));
-    }
-
-    private static int lastOf(int[] columns) {
-        return columns[columns.length - 1];
     }
 
     private static boolean spansNextColumn(Line upper, Line lower, int column) {

@@ -67,21 +67,34 @@ final class TableFinder {
 
     /** Skips repeated headings, and stops at different ones: the rows below those would be read under the wrong columns. */
     private List<Line> withoutOtherHeadings(List<Line> headings, List<Line> rows) {
-        Set<List<String>> texts = headings.stream().map(Line::cells).collect(Collectors.toSet());
+        if (headings.isEmpty()) {
+            return rows;
+        }
+        List<List<String>> texts = texts(headings);
         Set<String> words = texts.stream().flatMap(List::stream).collect(Collectors.toSet());
         List<Line> kept = new ArrayList<>();
-        for (Line row : rows) {
+        int next = 0;
+        while (next < rows.size()) {
+            Line row = rows.get(next);
+            List<Line> block = rows.subList(next, Math.min(rows.size(), next + headings.size()));
             boolean startsLikeHeading = words.contains(row.words());
-            if (startsLikeHeading && texts.contains(row.cells())) {
-                left.add(LeftOut.line(Kind.REPEATED_HEADING, row));
-            } else if (!kept.isEmpty() && !headings.isEmpty() && startsTable(row, headings.get(0), startsLikeHeading)) {
+            if (startsLikeHeading && texts.equals(texts(block))) {
+                leaveOut(Kind.REPEATED_HEADING, block);
+                next += block.size();
+            } else if (startsLikeHeading && texts.contains(row.cells())
+                    || !kept.isEmpty() && startsTable(row, headings.get(0), startsLikeHeading)) {
                 left.add(LeftOut.line(Kind.OTHER_TABLE, row));
                 break;
             } else {
                 kept.add(row);
+                next++;
             }
         }
         return kept;
+    }
+
+    private static List<List<String>> texts(List<Line> rows) {
+        return rows.stream().map(Line::cells).toList();
     }
 
     private boolean startsTable(Line row, Line top, boolean startsLikeHeading) {

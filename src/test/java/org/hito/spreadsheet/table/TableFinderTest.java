@@ -79,6 +79,14 @@ class TableFinderTest {
     }
 
     @Test
+    void headings_are_repeated_only_if_all_their_rows_are() {
+        String start = "Indicador;2024~;I;II~A;1;2~Indicador;2024~";
+
+        assertThat(read(start + ";I;II~B;3;4", null).lines()).hasSize(2);
+        assertThat(read(start + ";III;IV~A;3;4", null).left()).containsExactly(new LeftOut(LeftOut.Kind.OTHER_TABLE, 4, "Indicador"));
+    }
+
+    @Test
     void the_heading_row_may_be_absent_but_not_empty() {
         assertThat(read("A;1~B;2", 0).lines()).hasSize(2);
         assertThatThrownBy(() -> read("A;1~~B;2", 2)).isInstanceOf(BadInput.class);
