@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.platform.Rows;
 import org.hito.results.indicator.MeasurementSchedule;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -76,25 +77,20 @@ public class Measurements {
                 .collect(Collectors.toMap(Measurement::indicator, it -> it, (earlier, later) -> later));
     }
 
-    void add(Measurement it) {
+    /** Inserts measurements of one indicator with one statement. */
+    void addAll(UUID indicator, List<Measurement> batch) {
         jdbc.sql(
                         """
-                        INSERT INTO results_measurement (id, indicator, series, value, on_day, source, evidence, recorded_by, recorded_at,
-                          corrects)
-                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                        INSERT INTO results_measurement (id, indicator, series, value, on_day, source, evidence, recorded_by, recorded_at, corrects)
+                        VALUES :rows
                         """)
-                .params(
-                        it.id(),
-                        it.indicator(),
-                        it.series(),
-                        it.value(),
-                        it.on(),
-                        it.source(),
-                        it.evidence().toArray(String[]::new),
-                        it.recordedBy(),
-                        Timestamp.from(it.recordedAt()))
-                .param(it.corrects())
+                .param("rows", batch.stream()
+                        .map(it -> new @Nullable Object[] {
+                            it.id(), it.indicator(), it.series(), it.value(), it.on(), it.source(),
+                            it.evidence().toArray(String[]::new), it.recordedBy(), Timestamp.from(it.recordedAt()), it.corrects()
+                        })
+                        .toList())
                 .update();
-        schedule.refresh(it.indicator());
+        schedule.refresh(indicator);
     }
 }

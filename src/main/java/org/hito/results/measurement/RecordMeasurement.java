@@ -126,14 +126,21 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
         late.settled(id);
     }
 
-    /** One of several that were found right together. */
+    /** Records a batch of validated measurements. The caller checks the permission. */
     @Transactional(propagation = Propagation.MANDATORY)
-    void listed(UUID id, RecordMeasurementForm form) {
-        keep(indicators.locked(id), form, Map.of());
+    public void recordAll(UUID id, List<RecordMeasurementForm> forms) {
+        Indicator indicator = indicators.locked(id);
+        measurements.addAll(id, forms.stream().map(it -> createAndLog(indicator, it, Map.of())).toList());
         late.overtaken(id);
     }
 
     private Measurement keep(Indicator indicator, RecordMeasurementForm form, Map<String, String> evidence) {
+        Measurement made = createAndLog(indicator, form, evidence);
+        measurements.addAll(indicator.id(), List.of(made));
+        return made;
+    }
+
+    private Measurement createAndLog(Indicator indicator, RecordMeasurementForm form, Map<String, String> evidence) {
         Measurement wrong = corrections.meant(indicator, form.corrects()).orElse(null);
         Measurement made = new Measurement(
                 UUID.randomUUID(),
@@ -146,7 +153,6 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
                 currentActor.person(),
                 clock.instant(),
                 wrong == null ? null : wrong.id());
-        measurements.add(made);
         trail.record(told(indicator, wrong)
                 .with("id", made.id().toString())
                 .with("about", indicator.id().toString())

@@ -1,0 +1,43 @@
+package org.hito.results.importing;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Remark;
+import org.hito.spreadsheet.mapping.RowRanges;
+
+/** Collects the rows that each warning applies to, so that it is reported once with a count. */
+final class Findings {
+
+    /** The names are the codes of the warnings in the API. */
+    enum Kind {
+        FILLED_DOWN,
+        NO_VALUE,
+        SERIES_SKIPPED,
+        ROUNDED,
+        MARKED,
+        OTHER_UNIT,
+        WITHOUT_FIRM,
+        REPEATED,
+        CONFLICTING,
+        UNCHANGED,
+        OUTLIER
+    }
+
+    private final Map<Kind, List<Integer>> rows = new EnumMap<>(Kind.class);
+
+    void add(Kind kind, int row) {
+        rows.computeIfAbsent(kind, it -> new ArrayList<>()).add(row);
+    }
+
+    List<Remark> remarks() {
+        List<Remark> remarks = new ArrayList<>();
+        rows.forEach((kind, found) -> {
+            Message text = Message.of("measurement.import.warning", Message.of("measurement.import.warning." + kind), found.size(), RowRanges.of(found));
+            remarks.add(Remark.of(kind.name(), text).inRows(found.stream().distinct().sorted().toList()));
+        });
+        return remarks;
+    }
+}

@@ -1,0 +1,35 @@
+package org.hito.results.importing;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.RegisterBatch;
+import org.hito.platform.PlainName;
+import org.hito.platform.TaxId;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the firms that a file names, with two queries for the whole file. */
+final class FirmLookup {
+    private final Map<String, Organisation> byTaxId = new HashMap<>();
+    private final Map<String, Organisation> byName = new HashMap<>();
+
+    FirmLookup(List<SheetValue> values, RegisterBatch register) {
+        List<ValueCell> cells = values.stream().map(SheetValue::cell).filter(ValueCell::isOfFirm).toList();
+        if (!cells.isEmpty()) {
+            byTaxId.putAll(register.numbered(cells.stream().flatMap(it -> taxId(it).stream()).distinct().toList()));
+            register.named(cells.stream().map(it -> PlainName.of(it.firm())).distinct().toList())
+                    .forEach(it -> byName.putIfAbsent(PlainName.of(it.name()), it));
+        }
+    }
+
+    @Nullable
+    Organisation find(ValueCell cell) {
+        return cell.isOfFirm() ? taxId(cell).map(byTaxId::get).orElse(byName.get(PlainName.of(cell.firm()))) : null;
+    }
+
+    private static Optional<String> taxId(ValueCell cell) {
+        return TaxId.read(cell.taxId()).or(() -> TaxId.read(cell.firm())).map(it -> it.taxId().digits());
+    }
+}

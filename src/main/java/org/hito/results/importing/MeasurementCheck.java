@@ -1,0 +1,141 @@
+package org.hito.results.importing;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.form.FieldError;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.RegisterBatch;
+import org.hito.platform.PlainName;
+import org.hito.results.indicator.Indicator;
+import org.hito.results.measurement.Measurement;
+import org.hito.results.measurement.Measurements;
+import org.hito.results.measurement.RecordMeasurement;
+import org.hito.results.measurement.RecordMeasurementForm;
+import org.hito.spreadsheet.mapping.Mapping;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.table.Cell;
+import org.hito.spreadsheet.value.ValueError;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.stereotype.Component;
+
+/** Validates the values of a file against the indicators, the register of firms and the stored measurements. */
+@Component
+class MeasurementCheck {
+    private static final int MAX_SOURCE = 200;
+    private static final BigDecimal MAX_VALUE = BigDecimal.valueOf(1_000_000_000_000L);
+
+    private record Slot(UUID indicator, LocalDate day) {}
+
+    private final RecordMeasurement record;
+    private final Measurements measurements;
+    private final RegisterBatch register;
+    private final MessageSource texts;
+
+    MeasurementCheck(RecordMeasurement record, Measurements measurements, RegisterBatch register, MessageSource texts) {
+        this.record = record;
+        this.measurements = measurements;
+        this.register = register;
+        this.texts = texts;
+    }
+
+    MeasurementPreview preview(UUID initiative, Mapping mapping) {
+        MeasurementSchema schema = (MeasurementSchema) mapping.schema();
+        MeasurementTable table = schema.read(mapping.sheet());
+        FirmLookup firms = new FirmLookup(table.values(), register);
+        Map<UUID, List<Measurement>> stored = measurements.ofInitiative(initiative);
+        Map<Slot, List<Measurement>> bySlot =
+                stored.values().stream().flatMap(List::stream).collect(Collectors.groupingBy(it -> new Slot(it.indicator(), it.on())));
+        Findings findings = new Findings();
+        List<CheckedValue> values = SeriesCheck.of(
+                table.values().stream().map(it -> check(it, firms.find(it.cell()), schema.indicators(), bySlot)).toList(), stored, findings);
+        if (values.stream().anyMatch(it -> it.firm() != null)) {
+            table.values().stream().filter(it -> !it.cell().isOfFirm()).forEach(it -> findings.add(Findings.Kind.WITHOUT_FIRM, it.row()));
+        }
+        return new MeasurementPreview(mapping, values, Stream.concat(findings.remarks().stream(), table.remarks().stream()).toList());
+    }
+
+    private CheckedValue check(SheetValue read, @Nullable Organisation firm, IndicatorNames names, Map<Slot, List<Measurement>> stored) {
+        List<FieldError> errors = cellErrors(read, firm, names);
+        if (!errors.isEmpty()) {
+            return new CheckedValue(read, firm, null, null, CheckedValue.Outcome.INVALID, false, errors);
+        }
+        Indicator indicator = Objects.requireNonNull(read.indicator());
+        String source = read.cell().source();
+        RecordMeasurementForm form = new RecordMeasurementForm(
+                Objects.requireNonNull(read.date()),
+                Objects.requireNonNull(read.amount().value()),
+                source.isEmpty() ? indicator.source() : source,
+                List.of(),
+                null);
+        // Nobody may read the stored value of a single firm, so it is not compared either.
+        List<Measurement> sameDay = firm == null ? stored.getOrDefault(new Slot(indicator.id(), form.day()), List.of()) : List.of();
+        List<Measurement> equal = sameDay.stream()
+                .filter(it -> it.value().compareTo(form.value()) == 0)
+                .filter(it -> source.isEmpty() || PlainName.of(it.source()).equals(PlainName.of(source)))
+                .toList();
+        if (!equal.isEmpty()) {
+            return new CheckedValue(read, firm, form, running(indicator, equal), CheckedValue.Outcome.UNCHANGED, false, List.of());
+        }
+        List<FieldError> dayErrors = dayErrors(indicator, form, firm != null);
+        CheckedValue.Outcome outcome = dayErrors.isEmpty() ? CheckedValue.Outcome.READY : CheckedValue.Outcome.INVALID;
+        return new CheckedValue(read, firm, form, running(indicator, sameDay), outcome, false, dayErrors);
+    }
+
+    private static @Nullable BigDecimal running(Indicator indicator, List<Measurement> stored) {
+        return stored.stream().filter(it -> it.series() == indicator.running().number()).map(Measurement::value).findFirst().orElse(null);
+    }
+
+    /** The value of a firm may be older than the baseline. Each error names the day, because a row can have several. */
+    private List<FieldError> dayErrors(Indicator indicator, RecordMeasurementForm form, boolean ofFirm) {
+        return record.wrong(indicator, form).stream()
+                .filter(it -> !ofFirm || !it.code().equals("min"))
+                .map(it -> new FieldError(
+                        it.field(),
+                        it.code(),
+                        Map.of("kind", "measured-day", "limit", it.args().getOrDefault("limit", ""), "actual", form.day().toString())))
+                .toList();
+    }
+
+    private List<FieldError> cellErrors(SheetValue read, @Nullable Organisation firm, IndicatorNames names) {
+        ValueCell cell = read.cell();
+        List<FieldError> errors = new ArrayList<>();
+        if (read.indicator() == null) {
+            errors.add(new FieldError("indicator", "option", names.knows(cell.series())
+                    ? Map.of("kind", "namesakes", "limit", IndicatorNames.withUnit(names.matching(cell.series()).get(0)))
+                    : Map.of("kind", cell.series().isEmpty() ? "unnamed-series" : "measured")));
+        }
+        if (cell.isOfFirm() && (firm == null || firm.kind() != ActorKind.FIRM)) {
+            errors.add(new FieldError("firm", "option", Map.of("kind", "firm-unknown")));
+        }
+        if (read.date() == null) {
+            errors.add(unreadable("day", cell.period(), read.day().error()));
+        }
+        BigDecimal amount = read.amount().value();
+        if (cell.column() == null) {
+            errors.add(new FieldError("value", "type", Map.of("kind", "value-column")));
+        } else if (amount == null) {
+            errors.add(unreadable("value", cell.amount(), read.amount().error()));
+        } else if (amount.abs().compareTo(MAX_VALUE) > 0) {
+            errors.add(new FieldError("value", "type", Map.of("kind", "value-too-large", "limit", MAX_VALUE)));
+        }
+        if (cell.source().length() > MAX_SOURCE) {
+            errors.add(new FieldError("source", "maxLength", Map.of("limit", MAX_SOURCE, "actual", cell.source().length())));
+        }
+        return errors;
+    }
+
+    private FieldError unreadable(String field, Cell cell, @Nullable ValueError error) {
+        return new FieldError(field, "type", error == null
+                ? Map.of("kind", "missing-" + field)
+                : Map.of("kind", "measured-cell", "cause", error.name(), "actual", Message.of(error.key(), cell.text()).in(texts)));
+    }
+}

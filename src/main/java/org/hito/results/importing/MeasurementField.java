@@ -1,0 +1,27 @@
+package org.hito.results.importing;
+
+import java.util.List;
+import org.hito.spreadsheet.mapping.ImportField;
+
+/** What a column can hold, apart from the values of one particular indicator. */
+enum MeasurementField {
+    INDICATOR,
+    /** A date or a period, or a part of one such as the year. */
+    DAY,
+    VALUE,
+    SOURCE,
+    FIRM,
+    TAX_ID,
+    UNIT,
+    /** The values for the period that the heading names. */
+    PERIOD_VALUES;
+
+    /** The columns of a table without headings. */
+    static final List<MeasurementField> DEFAULT_ORDER = List.of(INDICATOR, DAY, VALUE, SOURCE, FIRM, TAX_ID);
+
+    ImportField field() {
+        ImportField field = ImportField.of(
+                this, this == VALUE || this == PERIOD_VALUES ? ImportField.Type.NUMBER : ImportField.Type.TEXT);
+        return this == DAY || this == PERIOD_VALUES ? field.asRepeatable() : field;
+    }
+}

@@ -1,0 +1,98 @@
+package org.hito.results.importing;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.command.InputChecks;
+import org.hito.form.FieldError;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.NotFound;
+import org.hito.results.indicator.Indicators;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.ImportSchema;
+import org.hito.spreadsheet.mapping.Mapping;
+import org.hito.spreadsheet.upload.ImportProgress;
+import org.hito.spreadsheet.upload.Importer;
+import org.hito.spreadsheet.upload.Imports;
+import org.hito.spreadsheet.upload.Upload;
+import org.hito.spreadsheet.upload.UploadedFile;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.stereotype.Component;
+
+/** Reads and previews measurements for the director and the professionals of an initiative. */
+@Component
+public class MeasurementImporter implements Importer {
+    static final String NAME = "measurements";
+
+    private final Imports imports;
+    private final Indicators indicators;
+    private final MeasurementCheck check;
+    private final TeamAccess access;
+    private final InputChecks checks;
+    private final MessageSource texts;
+
+    MeasurementImporter(Imports imports, Indicators indicators, MeasurementCheck check, TeamAccess access, InputChecks checks, MessageSource texts) {
+        this.imports = imports;
+        this.indicators = indicators;
+        this.check = check;
+        this.access = access;
+        this.checks = checks;
+        this.texts = texts;
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public ImportSchema authorisedSchema(@Nullable UUID scope) {
+        UUID initiative = Objects.requireNonNull(scope);
+        access.mustRecord(initiative);
+        return new MeasurementSchema(texts, indicators.of(initiative));
+    }
+
+    @Override
+    public String uploadPath(@Nullable UUID scope) {
+        return "/initiatives/" + scope + "/results/lines";
+    }
+
+    @Override
+    public String preview(Upload upload, ImportProgress.Task progress) {
+        return previewPath(upload.scope(), upload.id());
+    }
+
+    public String previewPath(@Nullable UUID initiative, UUID upload) {
+        return uploadPath(initiative) + "?upload=" + upload;
+    }
+
+    /** Previews one of the current user's uploads for this initiative. */
+    public MeasurementPreview open(UUID initiative, UUID id) {
+        Upload upload = imports.open(this, id);
+        if (!initiative.equals(upload.scope())) {
+            throw new NotFound("problem.import-not-found");
+        }
+        return check.preview(initiative, upload.mapping());
+    }
+
+    /** Previews a file without storing it. */
+    public MeasurementPreview readFile(UUID initiative, UploadedFile file, Answers answers) {
+        Mapping mapping = imports.read(this, initiative, List.of(file), answers);
+        mapping.sheet().sheet().mustHaveLines();
+        return withValues(initiative, mapping);
+    }
+
+    public MeasurementPreview readText(UUID initiative, @Nullable String text, Answers answers) {
+        return withValues(initiative, imports.read(this, initiative, List.of(UploadedFile.pasted(Objects.requireNonNullElse(text, ""))), answers));
+    }
+
+    private MeasurementPreview withValues(UUID initiative, Mapping mapping) {
+        MeasurementPreview preview = check.preview(initiative, mapping);
+        if (preview.values().isEmpty()) {
+            checks.reject(RecordLines.NAME, List.of(new FieldError("lines", "required", Map.of("kind", "measurements"))));
+        }
+        return preview;
+    }
+}

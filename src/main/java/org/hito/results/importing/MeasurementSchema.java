@@ -1,0 +1,102 @@
+package org.hito.results.importing;
+
+import static org.hito.results.importing.MeasurementField.DAY;
+import static org.hito.results.importing.MeasurementField.PERIOD_VALUES;
+import static org.hito.results.importing.MeasurementField.VALUE;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.hito.results.indicator.Indicator;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.ImportField;
+import org.hito.spreadsheet.mapping.ImportSchema;
+import org.hito.spreadsheet.mapping.ImportTarget;
+import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Question;
+import org.hito.spreadsheet.table.Sheet;
+import org.hito.spreadsheet.table.Workbook;
+import org.hito.spreadsheet.value.DateColumn;
+import org.hito.spreadsheet.value.NumberColumn;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+
+/** Describes a table of measurements for the indicators of one initiative. An instance serves one request. */
+public final class MeasurementSchema implements ImportSchema {
+    public static final String INDICATOR_ANSWER = "indicator";
+    public static final String SERIES_ANSWER = "series";
+    public static final String VALUE_COLUMN_ANSWER = "valueColumn";
+
+    private final IndicatorNames indicators;
+    private final Headings headings;
+    private final ImportTarget target;
+    private final Map<MappedSheet, MeasurementTable> tables = new HashMap<>();
+
+    public MeasurementSchema(MessageSource texts, List<Indicator> known) {
+        indicators = new IndicatorNames(known);
+        headings = new Headings(texts, indicators);
+        Stream<ImportField> perIndicator = known.stream()
+                .map(it -> ImportField.of(
+                        it.id().toString(), Message.of("measurement.import.values-of", indicators.uniqueName(it)), ImportField.Type.NUMBER));
+        target = new ImportTarget(
+                MeasurementImporter.NAME,
+                Message.of("export.list.measurements"),
+                Stream.concat(Stream.of(MeasurementField.values()).map(MeasurementField::field), perIndicator).toList(),
+                headings.vocabulary());
+    }
+
+    public MeasurementTable read(MappedSheet sheet) {
+        return tables.computeIfAbsent(sheet, it -> new MeasurementTable(it, headings, indicators));
+    }
+
+    IndicatorNames indicators() {
+        return indicators;
+    }
+
+    @Override
+    public List<ImportTarget> targets() {
+        return List.of(target);
+    }
+
+    @Override
+    public int knownHeadings(List<String> row) {
+        return headings.score(row);
+    }
+
+    /** The table has no headings if the best candidate for them looks like a measurement. */
+    @Override
+    public Sheet sheet(Workbook workbook, @Nullable String name, @Nullable Integer headingRow) {
+        Sheet sheet = workbook.sheet(this::knownHeadings, name, headingRow);
+        if (headingRow != null || sheet.headingRows().stream().anyMatch(it -> knownHeadings(it.cells()) > 0)) {
+            return sheet;
+        }
+        boolean data = sheet.lines().isEmpty()
+                || sheet.headingRows().stream().flatMap(Sheet.Line::typedCells).anyMatch(it -> DateColumn.isDate(it) || NumberColumn.isNumber(it));
+        return data ? workbook.sheet(this::knownHeadings, name, 0) : sheet;
+    }
+
+    @Override
+    public List<@Nullable String> proposeColumns(ImportTarget target, Sheet sheet, Answers answers) {
+        return new ColumnProposal(target, sheet, headings, indicators).propose(answers.get(VALUE_COLUMN_ANSWER));
+    }
+
+    @Override
+    public List<Question> questions(MappedSheet sheet) {
+        return read(sheet).questions();
+    }
+
+    @Override
+    public List<Message> problems(MappedSheet sheet) {
+        List<Message> problems = new ArrayList<>();
+        if (!sheet.has(DAY.name()) && !sheet.has(PERIOD_VALUES.name())) {
+            problems.add(Message.of("import.problem.missing", Message.of(DAY)));
+        }
+        if (ValueCells.valueColumns(sheet).isEmpty()) {
+            problems.add(Message.of("import.problem.missing", Message.of(VALUE)));
+        }
+        return problems;
+    }
+}

@@ -1,0 +1,94 @@
+package org.hito.results.importing;
+
+import static org.hito.results.importing.MeasurementField.DAY;
+import static org.hito.results.importing.MeasurementField.PERIOD_VALUES;
+import static org.hito.results.importing.MeasurementField.VALUE;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hito.form.typed.DateRange;
+import org.hito.form.typed.TypedQuantity;
+import org.hito.results.indicator.Indicator;
+import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.mapping.Question;
+import org.hito.spreadsheet.mapping.Remark;
+import org.hito.spreadsheet.table.Cell;
+import org.hito.spreadsheet.value.DateColumn;
+import org.hito.spreadsheet.value.Reading;
+import org.jspecify.annotations.Nullable;
+
+/** The values of a mapped sheet, with the questions and warnings about them. It uses no database. */
+public final class MeasurementTable {
+    private final MappedSheet mapped;
+    private final Findings findings = new Findings();
+    private final List<SheetValue> values = new ArrayList<>();
+    private final List<Question> questions = new ArrayList<>();
+
+    MeasurementTable(MappedSheet mapped, Headings headings, IndicatorNames indicators) {
+        this.mapped = mapped;
+        List<ValueCell> cells = new ValueCells(mapped, headings, findings).read();
+        List<Integer> dateColumns = Stream.of(DAY, PERIOD_VALUES).flatMap(it -> mapped.columns(it.name()).stream()).toList();
+        DateColumn dates = mapped.dates(dateColumns, mapped.heading(DAY.name()), allPeriods(cells, headings));
+        SeriesChoice series = new SeriesChoice(cells, indicators, mapped.answers());
+        questions.addAll(series.questions());
+        questions.addAll(mapped.dateQuestions(dateColumns, dates));
+        Map<Cell, Reading<DateRange>> days = new HashMap<>();
+        for (ValueCell cell : cells) {
+            if (series.skips(cell)) {
+                findings.add(Findings.Kind.SERIES_SKIPPED, cell.row());
+            } else {
+                add(cell, series.indicator(cell), days.computeIfAbsent(cell.period(), dates::read));
+            }
+        }
+    }
+
+    /** Periods without a value also show how the others are written. */
+    private List<Cell> allPeriods(List<ValueCell> cells, Headings headings) {
+        return Stream.of(
+                        cells.stream().map(ValueCell::period),
+                        mapped.columns(DAY.name()).stream().flatMap(it -> mapped.sheet().column(it).stream()),
+                        mapped.columns(PERIOD_VALUES.name()).stream().map(it -> headings.period(mapped.sheet().headingParts(it)).period()))
+                .flatMap(it -> it)
+                .distinct()
+                .toList();
+    }
+
+    private void add(ValueCell cell, @Nullable Indicator indicator, Reading<DateRange> day) {
+        Integer column = cell.column();
+        String field = column == null ? VALUE.name() : Objects.requireNonNull(mapped.field(column)).key();
+        Reading<BigDecimal> amount = mapped.numbers(field).read(cell.amount(), indicator == null ? "" : indicator.unit());
+        values.add(new SheetValue(cell, indicator, day, amount));
+        if (amount.rounded()) {
+            findings.add(Findings.Kind.ROUNDED, cell.row());
+        }
+        if (amount.marked() || day.marked()) {
+            findings.add(Findings.Kind.MARKED, cell.row());
+        }
+        if (indicator != null && !isSameUnit(cell.unit(), indicator.unit())) {
+            findings.add(Findings.Kind.OTHER_UNIT, cell.row());
+        }
+    }
+
+    private static boolean isSameUnit(String written, String unit) {
+        return written.isEmpty() || written.equals(unit) || TypedQuantity.powerOfTen("", written, unit).equals(Optional.of(0));
+    }
+
+    /** In the order of the file, row by row. */
+    public List<SheetValue> values() {
+        return values;
+    }
+
+    List<Question> questions() {
+        return questions;
+    }
+
+    List<Remark> remarks() {
+        return findings.remarks();
+    }
+}

@@ -1,0 +1,100 @@
+package org.hito.results.importing;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.form.typed.DecimalSign;
+import org.hito.platform.web.Csv;
+import org.hito.results.indicator.Indicator;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.Mapping;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.table.Workbook;
+import org.hito.spreadsheet.value.ValueError;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+
+/**
+ * Writes values as text that has only one reading: one line for each value, ISO dates and no thousands separators. Recording the
+ * text therefore gives what was previewed, without the file and without the answers about it.
+ */
+public final class MeasurementText {
+    /** Keeps a cell invalid that contradicted its column, because it might be readable in the new text. */
+    private static final String DOUBT = "?";
+
+    private static final Set<ValueError> CONTRADICTIONS =
+            EnumSet.of(ValueError.OTHER_DECIMAL_SIGN, ValueError.OTHER_DATE_ORDER, ValueError.OTHER_PERIOD_KIND);
+
+    /** @param lines the line of each value, counted from 1 */
+    public record Numbered(String text, List<Integer> lines) {}
+
+    private final MeasurementSchema schema;
+    private final Answers answers;
+    private final String headings;
+
+    public MeasurementText(Mapping mapping, MessageSource texts) {
+        schema = (MeasurementSchema) mapping.schema();
+        answers = mapping.answers();
+        headings = MeasurementField.DEFAULT_ORDER.stream().map(it -> Message.of(it).in(texts)).collect(Collectors.joining("\t"));
+    }
+
+    public String of(List<SheetValue> values) {
+        return Stream.concat(Stream.of(headings), values.stream().map(this::line)).collect(Collectors.joining("\n"));
+    }
+
+    /** Blank lines keep each value on its row of the file, as long as no row has several values. */
+    public Numbered aligned(List<SheetValue> values) {
+        List<String> lines = new ArrayList<>(List.of(headings));
+        List<Integer> numbers = new ArrayList<>();
+        for (SheetValue value : values) {
+            while (lines.size() < value.row() - 1) {
+                lines.add("");
+            }
+            lines.add(line(value));
+            numbers.add(lines.size());
+        }
+        return new Numbered(String.join("\n", lines), numbers);
+    }
+
+    /** Whether a text, read with the same answers, has exactly these values. */
+    boolean isEquivalent(Workbook text, List<SheetValue> values) {
+        return of(schema.read(Mapping.of(schema, List.of(text), answers).sheet()).values()).equals(of(values));
+    }
+
+    private String line(SheetValue value) {
+        ValueCell cell = value.cell();
+        Indicator indicator = value.indicator();
+        LocalDate date = value.date();
+        BigDecimal amount = value.amount().value();
+        return String.join(
+                        "\t",
+                        indicator == null ? unread(cell.series(), null) : quoted(schema.indicators().uniqueName(indicator)),
+                        date == null ? unread(cell.period().text(), value.day().error()) : date.toString(),
+                        amount == null ? unread(cell.amount().text(), value.amount().error()) : number(amount),
+                        quoted(cell.source()),
+                        quoted(cell.firm()),
+                        quoted(cell.taxId()))
+                .stripTrailing();
+    }
+
+    /** A client may send its answer about the decimal sign again with the text. */
+    private String number(BigDecimal amount) {
+        boolean comma = answers.get(Answers.DECIMAL, DecimalSign.class) == DecimalSign.COMMA;
+        return comma ? amount.toPlainString().replace('.', ',') : amount.toPlainString();
+    }
+
+    private static String unread(String text, @Nullable ValueError error) {
+        // The digits of a number in another unit must not decide the decimal sign of the text.
+        boolean doubt = text.isEmpty() || CONTRADICTIONS.contains(error) || error == ValueError.OTHER_UNIT;
+        return quoted(doubt ? DOUBT + text : text);
+    }
+
+    private static String quoted(String text) {
+        return text.startsWith("\"") || text.startsWith("'") ? Csv.line(text).stripTrailing() : text;
+    }
+}

@@ -1,0 +1,77 @@
+package org.hito.results.importing;
+
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.hito.command.CommandRoute;
+import org.hito.command.ExtraKeys;
+import org.hito.command.InputCheck;
+import org.hito.command.InputChecks;
+import org.hito.command.InputCommand;
+import org.hito.form.FieldError;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.Permission;
+import org.hito.spreadsheet.mapping.ImportWarning;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+
+/** Records the measurements in a text: all of them, or none if one is invalid. */
+@CommandRoute(
+        name = RecordLines.NAME,
+        summary = "Record lines of measurements: all of them, or none",
+        page = "/initiatives/{id}/results/lines",
+        api = "POST /api/initiatives/{id}/measurements",
+        query = {"decimal", "dateOrder", "periodKind", "indicator", "series", "valueColumn"},
+        operation = "indicator_lines",
+        customPage = true)
+public class RecordLines implements InputCommand<TextImport, RecordLines.SentLines, RecordLines.Recorded> {
+    static final String NAME = "record-lines";
+
+    /**
+     * @param text a line for each value: indicator, day, value and source, separated by tabs or semicolons
+     * @param others unknown keys
+     */
+    public record SentLines(
+            @Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+            implements ExtraKeys {}
+
+    /** @param recorded does not count values that were already stored or that the text repeats */
+    public record Recorded(int recorded, @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<ImportWarning> warnings) {}
+
+    private final MeasurementImporter importer;
+    private final MeasurementWriter writer;
+    private final TeamAccess access;
+    private final InputChecks checks;
+    private final MessageSource texts;
+
+    RecordLines(MeasurementImporter importer, MeasurementWriter writer, TeamAccess access, InputChecks checks, MessageSource texts) {
+        this.importer = importer;
+        this.writer = writer;
+        this.access = access;
+        this.checks = checks;
+        this.texts = texts;
+    }
+
+    @Override
+    public Permission permission(TextImport subject) {
+        return access.permission(subject.initiative());
+    }
+
+    @Override
+    public Recorded execute(TextImport subject, SentLines input, InputCheck check) {
+        check.validate();
+        MeasurementPreview preview = importer.readText(subject.initiative().id(), input.text(), subject.answers());
+        checks.reject(NAME, preview.values().stream().flatMap(RecordLines::errorsByLine).distinct().toList());
+        List<CheckedValue> ready = preview.ready();
+        writer.write(ready);
+        return new Recorded(ready.size(), preview.warnings(texts));
+    }
+
+    private static Stream<FieldError> errorsByLine(CheckedValue value) {
+        return value.errors().stream()
+                .map(it -> new FieldError("lines[%d].%s".formatted(value.read().row() - 1, it.field()), it.code(), it.args()));
+    }
+}

@@ -1,0 +1,83 @@
+package org.hito.results.importing;
+
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.command.CommandRoute;
+import org.hito.command.ExtraKeys;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.Permission;
+import org.hito.spreadsheet.file.SheetReader;
+import org.hito.spreadsheet.mapping.ImportWarning;
+import org.hito.spreadsheet.table.Sheet;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+
+/** Records the valid lines of a text, and returns the others so that they can be corrected. */
+@CommandRoute(
+        name = RecordLines.NAME,
+        summary = "Record the valid lines of measurements and return the others",
+        page = "/initiatives/{id}/results/lines/right",
+        api = "POST /api/initiatives/{id}/measurements/right",
+        query = {"decimal", "dateOrder", "periodKind", "indicator", "series", "valueColumn"},
+        operation = "lines_right",
+        customPage = true)
+public class RecordValidLines implements InputCommand<TextImport, RecordValidLines.SentText, RecordValidLines.TakenIn> {
+
+    /** @param others unknown keys */
+    public record SentText(
+            @Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+            implements ExtraKeys {}
+
+    /** @param left the invalid lines below their headings; empty if all lines were recorded */
+    public record TakenIn(int recorded, String left, List<ImportWarning> warnings) {}
+
+    private final MeasurementImporter importer;
+    private final MeasurementWriter writer;
+    private final SheetReader reader;
+    private final TeamAccess access;
+    private final MessageSource texts;
+
+    RecordValidLines(MeasurementImporter importer, MeasurementWriter writer, SheetReader reader, TeamAccess access, MessageSource texts) {
+        this.importer = importer;
+        this.writer = writer;
+        this.reader = reader;
+        this.access = access;
+        this.texts = texts;
+    }
+
+    @Override
+    public Permission permission(TextImport subject) {
+        return access.permission(subject.initiative());
+    }
+
+    @Override
+    public TakenIn execute(TextImport subject, SentText input, InputCheck check) {
+        check.validate();
+        String text = Objects.requireNonNullElse(input.text(), "");
+        MeasurementPreview preview = importer.readText(subject.initiative().id(), text, subject.answers());
+        Set<Integer> invalidRows = preview.invalid().stream().map(SheetValue::row).collect(Collectors.toSet());
+        List<CheckedValue> ready = preview.ready().stream().filter(it -> !invalidRows.contains(it.read().row())).toList();
+        writer.write(ready);
+        return new TakenIn(ready.size(), invalidRows.isEmpty() ? "" : remainder(text, preview, invalidRows), preview.warnings(texts));
+    }
+
+    /** The lines as they were sent, unless they would mean something else without the other lines. */
+    private String remainder(String text, MeasurementPreview preview, Set<Integer> rows) {
+        List<SheetValue> values = preview.all().stream().filter(it -> rows.contains(it.row())).toList();
+        List<String> lines = text.lines().toList();
+        String asSent = Stream.concat(preview.mapping().sheet().sheet().headingRows().stream().map(Sheet.Line::number), rows.stream().sorted())
+                .map(it -> lines.get(it - 1))
+                .collect(Collectors.joining("\n"));
+        MeasurementText rewritten = new MeasurementText(preview.mapping(), texts);
+        // A quoted cell can span lines, so that rows are no longer lines.
+        return !text.contains("\"") && rewritten.isEquivalent(reader.paste(asSent), values) ? asSent : rewritten.of(values);
+    }
+}

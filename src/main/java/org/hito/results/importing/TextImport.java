@@ -1,0 +1,45 @@
+package org.hito.results.importing;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeLoader;
+import org.hito.spreadsheet.mapping.Answers;
+import org.springframework.stereotype.Component;
+
+/** The subject of the commands that record text: the initiative, and the query parameters that say how to read the text. */
+public record TextImport(Initiative initiative, Answers answers) {
+
+    @Component
+    static class Loader implements SubjectLoader<TextImport> {
+        private static final List<String> PARAMETERS = List.of(RecordLines.class.getAnnotation(CommandRoute.class).query());
+
+        private final InitiativeLoader initiatives;
+
+        Loader(InitiativeLoader initiatives) {
+            this.initiatives = initiatives;
+        }
+
+        @Override
+        public TextImport find(Target target) {
+            Answers answers = Answers.NONE;
+            for (String name : PARAMETERS) {
+                answers = answers.with(name, target.parameter(name));
+            }
+            return new TextImport(initiatives.find(target), answers);
+        }
+
+        @Override
+        public String page(TextImport subject) {
+            return initiatives.page(subject.initiative());
+        }
+
+        @Override
+        public UUID initiative(TextImport subject) {
+            return subject.initiative().id();
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package org.hito.results.importing;
+
+import static org.hito.results.importing.MeasurementField.DAY;
+import static org.hito.results.importing.MeasurementField.FIRM;
+import static org.hito.results.importing.MeasurementField.INDICATOR;
+import static org.hito.results.importing.MeasurementField.PERIOD_VALUES;
+import static org.hito.results.importing.MeasurementField.SOURCE;
+import static org.hito.results.importing.MeasurementField.TAX_ID;
+import static org.hito.results.importing.MeasurementField.UNIT;
+import static org.hito.results.importing.MeasurementField.VALUE;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.hito.platform.TooLarge;
+import org.hito.spreadsheet.mapping.ImportField;
+import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.table.Cell;
+import org.hito.spreadsheet.table.Sheet;
+import org.hito.spreadsheet.value.NoValue;
+import org.hito.spreadsheet.value.PeriodParts;
+import org.jspecify.annotations.Nullable;
+
+/** Unpivots a table of any supported layout into one entry for each value. */
+final class ValueCells {
+    private static final int MAX_VALUES = Sheet.MAX_LINES;
+    private static final Pattern UNIT_IN_HEADING = Pattern.compile("\\(([^()]{3,}|%)\\)$");
+
+    /** What a column says about all its values. */
+    private record Source(@Nullable Integer column, String series, @Nullable Cell period, String unit) {}
+
+    private final MappedSheet mapped;
+    private final Headings headings;
+    private final Findings findings;
+    private final Map<Integer, List<Cell>> labels = new HashMap<>();
+    private final Map<List<Cell>, Cell> periods = new HashMap<>();
+
+    ValueCells(MappedSheet mapped, Headings headings, Findings findings) {
+        this.mapped = mapped;
+        this.headings = headings;
+        this.findings = findings;
+    }
+
+    static List<Integer> valueColumns(MappedSheet mapped) {
+        return mapped.target().fields().stream()
+                .filter(it -> it.type() == ImportField.Type.NUMBER)
+                .flatMap(it -> mapped.columns(it.key()).stream())
+                .sorted()
+                .toList();
+    }
+
+    static boolean isValueColumnOpen(MappedSheet mapped) {
+        return valueColumns(mapped).isEmpty()
+                || mapped.target().fields().stream()
+                        .anyMatch(it -> it.type() == ImportField.Type.NUMBER && !it.repeatable() && mapped.columns(it.key()).size() > 1);
+    }
+
+    List<ValueCell> read() {
+        List<Source> sources = isValueColumnOpen(mapped)
+                ? List.of(new Source(null, "", null, ""))
+                : valueColumns(mapped).stream().map(this::source).toList();
+        // In a plain list, a blank value is an omission. In a series, it is a gap.
+        boolean list = mapped.has(VALUE.name()) && mapped.has(INDICATOR.name());
+        List<ValueCell> cells = new ArrayList<>();
+        for (int index = 0; index < mapped.sheet().lines().size(); index++) {
+            Sheet.Line line = mapped.sheet().lines().get(index);
+            int before = cells.size();
+            boolean marked = false;
+            for (Source source : sources) {
+                Integer column = source.column();
+                Cell amount = column == null ? Cell.EMPTY : line.typed(column);
+                if (column == null || (amount.blank() ? list : !NoValue.is(amount))) {
+                    cells.add(cell(index, source, amount));
+                } else {
+                    marked |= !amount.blank();
+                }
+            }
+            if (marked || cells.size() == before) {
+                findings.add(Findings.Kind.NO_VALUE, line.number());
+            }
+            if (cells.size() > MAX_VALUES) {
+                throw new TooLarge("problem.measurement-count", MAX_VALUES);
+            }
+        }
+        return cells;
+    }
+
+    private Source source(int column) {
+        String field = Objects.requireNonNull(mapped.field(column)).key();
+        if (field.equals(PERIOD_VALUES.name())) {
+            Headings.Period heading = headings.period(mapped.sheet().headingParts(column));
+            return new Source(column, heading.indicator(), heading.period(), "");
+        }
+        Matcher unit = UNIT_IN_HEADING.matcher(mapped.sheet().header().get(column));
+        return new Source(column, field.equals(VALUE.name()) ? "" : field, null, unit.find() ? unit.group(1) : "");
+    }
+
+    private ValueCell cell(int index, Source source, Cell amount) {
+        Sheet.Line line = mapped.sheet().lines().get(index);
+        Function<MeasurementField, String> text = it -> mapped.cell(line, it.name()).text();
+        boolean namedInRow = source.series().isEmpty() && mapped.has(INDICATOR.name());
+        return new ValueCell(
+                line.number(),
+                source.column(),
+                namedInRow ? label(mapped.columns(INDICATOR.name()).get(0), index).text() : source.series(),
+                period(index, source.period()),
+                amount,
+                source.unit().isEmpty() ? text.apply(UNIT) : source.unit(),
+                text.apply(SOURCE),
+                text.apply(FIRM),
+                text.apply(TAX_ID));
+    }
+
+    private Cell period(int index, @Nullable Cell ofHeading) {
+        List<Integer> columns = mapped.columns(DAY.name());
+        List<String> names = new ArrayList<>();
+        List<Cell> parts = new ArrayList<>();
+        for (int column : columns) {
+            names.add(mapped.sheet().header().get(column));
+            // The last column is the finest part, such as the month. A blank there may be a yearly total.
+            parts.add(names.size() < columns.size() ? label(column, index) : mapped.sheet().lines().get(index).typed(column));
+        }
+        if (ofHeading != null) {
+            names.add("");
+            parts.add(ofHeading);
+        }
+        return periods.computeIfAbsent(parts, it -> PeriodParts.ofColumns(names, it));
+    }
+
+    private Cell label(int column, int index) {
+        return labels.computeIfAbsent(column, this::filledDown).get(index);
+    }
+
+    /** Fills the blanks below a label, if the column writes each label only in the first of its rows. */
+    private List<Cell> filledDown(int column) {
+        List<Cell> cells = new ArrayList<>(mapped.sheet().column(column));
+        boolean writtenOnce = !cells.get(0).blank()
+                && IntStream.range(1, cells.size()).noneMatch(it -> !cells.get(it).blank() && cells.get(it).text().equals(cells.get(it - 1).text()));
+        if (!writtenOnce || !mapped.has(DAY.name())) {
+            return cells;
+        }
+        for (int i = 1; i < cells.size(); i++) {
+            if (cells.get(i).blank()) {
+                cells.set(i, cells.get(i - 1));
+                findings.add(Findings.Kind.FILLED_DOWN, mapped.sheet().lines().get(i).number());
+            }
+        }
+        return cells;
+    }
+}
