@@ -35,7 +35,7 @@ final class ColumnProposal {
     private static final Pattern WHOLE_YEAR = Pattern.compile("(?i)ann?ual");
 
     private final Sheet sheet;
-    private final Headings headings;
+    private final MeasurementHeadings headings;
     private final IndicatorNames indicators;
     private final List<Column> columns;
     private final Map<Integer, String> assigned = new HashMap<>();
@@ -76,7 +76,7 @@ final class ColumnProposal {
         }
     }
 
-    ColumnProposal(ImportTarget target, Sheet sheet, Headings headings, IndicatorNames indicators) {
+    ColumnProposal(ImportTarget target, Sheet sheet, MeasurementHeadings headings, IndicatorNames indicators) {
         this.sheet = sheet;
         this.headings = headings;
         this.indicators = indicators;
@@ -97,13 +97,13 @@ final class ColumnProposal {
 
     /** @param valueColumn the heading or letter of the value column, if the caller has chosen it */
     List<@Nullable String> propose(@Nullable String valueColumn) {
-        List<Column> periods = free(it -> !it.excluded() && Headings.isPeriod(it.period()));
+        List<Column> periods = free(it -> !it.excluded() && MeasurementHeadings.isPeriod(it.period()));
         if (valueColumn != null) {
             Column chosen = find(valueColumn);
             assigned.put(chosen.index(), periods.contains(chosen) ? PERIOD_VALUES.name() : indicatorKey(chosen).orElse(VALUE.name()));
         } else if (periods.isEmpty() && hasDefaultOrder()) {
             return MeasurementField.DEFAULT_ORDER.stream().<@Nullable String>map(Enum::name).toList();
-        } else if (free(it -> it.isNamed(VALUE) && !Headings.isPeriod(it.period()) && indicatorKey(it).isEmpty()).isEmpty()) {
+        } else if (free(it -> it.isNamed(VALUE) && !MeasurementHeadings.isPeriod(it.period()) && indicatorKey(it).isEmpty()).isEmpty()) {
             assign(periods, PERIOD_VALUES);
             free(it -> !it.excluded()).forEach(column -> indicatorKey(column).ifPresent(it -> assigned.put(column.index(), it)));
         }

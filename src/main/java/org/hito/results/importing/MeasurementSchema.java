@@ -5,9 +5,13 @@ import static org.hito.results.importing.MeasurementField.PERIOD_VALUES;
 import static org.hito.results.importing.MeasurementField.VALUE;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.results.indicator.Indicator;
 import org.hito.spreadsheet.mapping.Answers;
@@ -17,6 +21,7 @@ import org.hito.spreadsheet.mapping.ImportTarget;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
+import org.hito.spreadsheet.table.LeftOut;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.table.Workbook;
 import org.hito.spreadsheet.value.DateColumn;
@@ -31,13 +36,13 @@ public final class MeasurementSchema implements ImportSchema {
     public static final String VALUE_COLUMN_ANSWER = "valueColumn";
 
     private final IndicatorNames indicators;
-    private final Headings headings;
+    private final MeasurementHeadings headings;
     private final ImportTarget target;
     private final Map<MappedSheet, MeasurementTable> tables = new HashMap<>();
 
     public MeasurementSchema(MessageSource texts, List<Indicator> known) {
         indicators = new IndicatorNames(known);
-        headings = new Headings(texts, indicators);
+        headings = new MeasurementHeadings(texts, indicators);
         Stream<ImportField> perIndicator = known.stream()
                 .map(it -> ImportField.of(
                         it.id().toString(), Message.of("measurement.import.values-of", indicators.uniqueName(it)), ImportField.Type.NUMBER));
@@ -66,16 +71,36 @@ public final class MeasurementSchema implements ImportSchema {
         return headings.score(row);
     }
 
-    /** The table has no headings if the best candidate for them looks like a measurement. */
     @Override
     public Sheet sheet(Workbook workbook, @Nullable String name, @Nullable Integer headingRow) {
         Sheet sheet = workbook.sheet(this::knownHeadings, name, headingRow);
-        if (headingRow != null || sheet.headingRows().stream().anyMatch(it -> knownHeadings(it.cells()) > 0)) {
-            return sheet;
+        boolean headless = headingRow == null && startsWithData(sheet);
+        return withIndicatorTotals(headless ? workbook.sheet(this::knownHeadings, name, 0) : sheet, workbook);
+    }
+
+    /** Whether the best candidate for the headings looks like a measurement. */
+    private boolean startsWithData(Sheet sheet) {
+        if (sheet.headingRows().stream().anyMatch(it -> knownHeadings(it.cells()) > 0)) {
+            return false;
         }
-        boolean data = sheet.lines().isEmpty()
+        return sheet.lines().isEmpty()
                 || sheet.headingRows().stream().flatMap(Sheet.Line::typedCells).anyMatch(it -> DateColumn.isDate(it) || NumberColumn.isNumber(it));
-        return data ? workbook.sheet(this::knownHeadings, name, 0) : sheet;
+    }
+
+    /** Restores the rows that the reader took for totals, but that name an indicator such as "Total de empresas". */
+    private Sheet withIndicatorTotals(Sheet sheet, Workbook workbook) {
+        Predicate<LeftOut> measured = it -> it.kind() == LeftOut.Kind.TOTAL && indicators.knows(it.words());
+        Set<Integer> rows = sheet.left().stream().filter(measured).map(LeftOut::line).collect(Collectors.toSet());
+        Stream<Sheet.Line> restored = workbook.grids().stream()
+                .filter(it -> it.name().equals(sheet.name()))
+                .flatMap(it -> it.rows().stream())
+                .filter(it -> rows.contains(it.number()));
+        return new Sheet(
+                sheet.name(),
+                sheet.header(),
+                sheet.headingRows(),
+                Stream.concat(sheet.lines().stream(), restored).sorted(Comparator.comparingInt(Sheet.Line::number)).toList(),
+                sheet.left().stream().filter(measured.negate()).toList());
     }
 
     @Override

@@ -30,7 +30,7 @@ public final class MeasurementTable {
     private final List<SheetValue> values = new ArrayList<>();
     private final List<Question> questions = new ArrayList<>();
 
-    MeasurementTable(MappedSheet mapped, Headings headings, IndicatorNames indicators) {
+    MeasurementTable(MappedSheet mapped, MeasurementHeadings headings, IndicatorNames indicators) {
         this.mapped = mapped;
         List<ValueCell> cells = new ValueCells(mapped, headings, findings).read();
         List<Integer> dateColumns = Stream.of(DAY, PERIOD_VALUES).flatMap(it -> mapped.columns(it.name()).stream()).toList();
@@ -49,7 +49,7 @@ public final class MeasurementTable {
     }
 
     /** Periods without a value also show how the others are written. */
-    private List<Cell> allPeriods(List<ValueCell> cells, Headings headings) {
+    private List<Cell> allPeriods(List<ValueCell> cells, MeasurementHeadings headings) {
         return Stream.of(
                         cells.stream().map(ValueCell::period),
                         mapped.columns(DAY.name()).stream().flatMap(it -> mapped.sheet().column(it).stream()),

@@ -36,12 +36,12 @@ final class ValueCells {
     private record Source(@Nullable Integer column, String series, @Nullable Cell period, String unit) {}
 
     private final MappedSheet mapped;
-    private final Headings headings;
+    private final MeasurementHeadings headings;
     private final Findings findings;
     private final Map<Integer, List<Cell>> labels = new HashMap<>();
     private final Map<List<Cell>, Cell> periods = new HashMap<>();
 
-    ValueCells(MappedSheet mapped, Headings headings, Findings findings) {
+    ValueCells(MappedSheet mapped, MeasurementHeadings headings, Findings findings) {
         this.mapped = mapped;
         this.headings = headings;
         this.findings = findings;
@@ -94,7 +94,7 @@ final class ValueCells {
     private Source source(int column) {
         String field = Objects.requireNonNull(mapped.field(column)).key();
         if (field.equals(PERIOD_VALUES.name())) {
-            Headings.Period heading = headings.period(mapped.sheet().headingParts(column));
+            MeasurementHeadings.Period heading = headings.period(mapped.sheet().headingParts(column));
             return new Source(column, heading.indicator(), heading.period(), "");
         }
         Matcher unit = UNIT_IN_HEADING.matcher(mapped.sheet().header().get(column));

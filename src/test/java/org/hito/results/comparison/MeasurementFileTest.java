@@ -9,8 +9,12 @@ import com.jayway.jsonpath.JsonPath;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.hito.creation.phase.CreationScene;
@@ -19,11 +23,18 @@ import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+import org.springframework.test.web.servlet.assertj.MvcTestResult;
+import org.springframework.test.web.servlet.request.AbstractMockHttpServletRequestBuilder;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Sheets as chambers have them become measurements of an initiative and values of its firms, which are compared in groups. */
 @HitoTest
@@ -48,10 +59,13 @@ class MeasurementFileTest {
         MockMultipartFile file = new MockMultipartFile("file", "indicadores.xlsx", null, workbook());
         String path = "/initiatives/" + stage.initiative() + "/results/lines";
 
-        String shown = Answer.of(mvc, 200, multipart(path + "/file").file(file).with(as.visitor(stage.director())));
+        String columns = next(multipart(path + "/file").file(file), stage);
+
+        assertThat(page(200, get(columns), stage)).contains("¿A qué indicador corresponde «Otra cosa»?");
+        String shown = page(200, get(next(post(columns).param("indicator.6", indicator), stage)), stage);
         assertThat(shown)
-                .contains("2 valores están listos", "Línea 6, indicador", "Línea 6, fecha", "Notas", "2024-12-31")
-                .doesNotContain("Línea 7", "45657");
+                .contains("2 valores están listos", "«31/02/2025» no es una fecha", "Notas", "Lo que dio (C)")
+                .contains("31 de diciembre de 2024", "1\u00a0234,57", "Redondeado");
         assertThat(Answer.of(
                         mvc,
                         400,
@@ -69,19 +83,15 @@ class MeasurementFileTest {
         assertThat(JsonPath.<List<String>>read(read, "$.lines[*].on"))
                 .containsExactly("2024-12-31", "2025-06-30", null);
 
-        String left = page(200, post(path + "/right").param("text", JsonPath.<String>read(read, "$.text")), stage);
-        assertThat(left).contains("2 valores quedaron registrados", "Otra cosa").doesNotContain("Cámara de prueba");
+        String left = page(200, get(next(confirmation(path + "/right", shown), stage)), stage);
+        assertThat(left).contains("No hay valores nuevos", "31/02/2025").doesNotContain("Cámara de prueba");
         String values = api("/api/indicators/" + indicator + "/measurements", stage.director());
         assertThat(JsonPath.<List<Number>>read(values, "$.items[*].value")).containsExactly(1234.57, 1300);
-        assertThat(page(
-                        200,
-                        post(path + "/look")
-                                .param(
-                                        "text",
-                                        "Empleos formales;2025-06-30;9\nEmpleos formales;2025;9;;Nadie S.A.S.\nEmpleos formales;2099;9"),
-                        stage))
+        page(404, confirmation(path + "/right", shown), stage);
+        String pasted = "Empleos formales;2025-06-30;9\nEmpleos formales;2025;9;;Nadie S.A.S.\nEmpleos formales;2099;9";
+        assertThat(page(200, get(next(post(path + "/look").param("text", pasted), stage)), stage))
                 .contains(
-                        "Reemplaza el valor de esa fecha: 1.300",
+                        "Reemplaza el valor de esa fecha: 1\u00a0300", "Muy distinto del resto de la serie",
                         "El registro no tiene una empresa con ese nombre",
                         "2099-12-31 es una fecha futura");
     }
@@ -114,11 +124,7 @@ class MeasurementFileTest {
                         .with(as.person(stage.director())));
         assertThat(JsonPath.<List<String>>read(read, "$.lines[*].on"))
                 .containsExactly("2023-12-31", "2024-12-31", "2024-12-31");
-        page(
-                302,
-                post("/initiatives/" + stage.initiative() + "/results/lines")
-                        .param("text", JsonPath.<String>read(read, "$.text")),
-                stage);
+        send(200, "", JsonPath.read(read, "$.text"), stage);
         assertThat(JsonPath.<List<Number>>read(
                         api("/api/indicators/" + share + "/measurements", stage.director()), "$.items[*].value"))
                 .containsExactly(85, 87.25);
@@ -144,11 +150,7 @@ class MeasurementFileTest {
                         .file(new MockMultipartFile("file", "encuesta.csv", null, content))
                         .with(as.person(stage.director())));
         assertThat(JsonPath.<List<Object>>read(read, "$.lines[*].errors[*]")).isEmpty();
-        page(
-                302,
-                post("/initiatives/" + stage.initiative() + "/results/lines")
-                        .param("text", JsonPath.<String>read(read, "$.text")),
-                stage);
+        send(200, "", JsonPath.read(read, "$.text"), stage);
 
         UUID adviser = scene.adviser(stage);
         String compared = api("/api/initiatives/" + stage.initiative() + "/comparison", adviser);
@@ -174,6 +176,133 @@ class MeasurementFileTest {
                         "muy pocas")
                 .contains("no prueba que la iniciativa")
                 .doesNotContain("Telares ");
+    }
+
+    @Test
+    void the_text_of_a_preview_records_what_the_answers_meant() {
+        Stage stage = scene.registered();
+        String sales = indicator(stage, "Ventas");
+        byte[] file = "Fecha;Bruto;Neto\n03/04/2024;9;6.164".getBytes(StandardCharsets.UTF_8);
+
+        String open = preview("", file, stage);
+        assertThat(list(open, "warnings[*].question")).contains("valueColumn", "indicator", "dateOrder.A");
+        send(422, "", JsonPath.read(open, "$.text"), stage);
+
+        String answered = preview("?indicator=Ventas&valueColumn=Neto&decimal=POINT&dateOrder=MDY", file, stage);
+        assertThat(list(answered, "warnings[*].code")).containsExactly("VALUE_COLUMN", "UNUSED_COLUMN", "ROUNDED");
+        send(200, "", JsonPath.read(answered, "$.text"), stage);
+        send(200, "?decimal=POINT", "Ventas;2024;7.125", stage);
+        assertThat(list(send(200, "", "Ventas;2025;7.125", stage), "warnings[*].code")).containsExactly("DECIMAL_ASSUMED", "OUTLIER");
+
+        String stored = api("/api/indicators/" + sales + "/measurements", stage.director());
+        assertThat(list(stored, "items[*].value")).containsExactly(6.16, 7.13, 7125);
+        assertThat(stored).contains("2024-03-04");
+    }
+
+    @Test
+    void a_repeated_day_is_pointed_out_and_the_count_is_true() {
+        Stage stage = scene.registered();
+        indicator(stage, "Ventas");
+        String conflict = "Ventas;2024;7\nVentas;2024-12-31;8";
+        String text = "Ventas;2023;5\nVentas;2023;5,0\n" + conflict;
+
+        assertThat(list(send(422, "", text, stage), "errors[*].field")).containsExactly("lines[2].day", "lines[3].day");
+        String partly = send(200, "/right", text, stage);
+
+        assertThat(JsonPath.<Integer>read(partly, "$.recorded")).isEqualTo(1);
+        assertThat(JsonPath.<String>read(partly, "$.left")).isEqualTo(conflict);
+        assertThat(list(partly, "warnings[*].code")).containsExactly("REPEATED", "CONFLICTING");
+        send(422, "", "Ventas;2023;5\nVentas;2023;6", stage);
+    }
+
+    @Test
+    void the_lines_that_are_left_keep_the_decimal_sign_of_their_column() {
+        Stage stage = scene.registered();
+        indicator(stage, "Ventas");
+
+        String partly = send(200, "/right", "Ventas;2023;7.25\nBentas;2024;6.164", stage);
+
+        assertThat(JsonPath.<String>read(partly, "$.left")).endsWith("Bentas\t2024-12-31\t6.16");
+    }
+
+    @Test
+    void a_preview_that_is_out_of_date_is_shown_again_instead_of_recorded() {
+        Stage stage = scene.registered();
+        String stored = "/api/indicators/" + indicator(stage, "Ventas") + "/measurements";
+        String path = "/initiatives/" + stage.initiative() + "/results/lines";
+        String preview = next(post(path + "/look").param("text", "Ventas;2024;7"), stage);
+        String before = page(200, get(preview), stage);
+        send(200, "", "Ventas;2024;8", stage);
+
+        assertThat(next(confirmation(path, before), stage)).isEqualTo(preview);
+        assertThat(list(api(stored, stage.director()), "items[*].value")).containsExactly(8);
+        page(404, get(preview), scene.registered());
+        assertThat(next(confirmation(path, page(200, get(preview), stage)), stage)).endsWith("/results");
+        assertThat(list(api(stored, stage.director()), "items[*].value")).containsExactly(7);
+    }
+
+    @Test
+    void merged_headings_saved_by_libreoffice_are_imported_unedited() throws IOException {
+        Stage stage = scene.registered();
+        indicator(stage, "Exportaciones");
+        indicator(stage, "Ahorro en compras");
+        String name = "spreadsheets/libreoffice-merged-quarters.";
+
+        String workbook = preview("", new ClassPathResource(name + "xlsx").getContentAsByteArray(), stage);
+        assertThat(JsonPath.<Integer>read(send(200, "", JsonPath.read(workbook, "$.text"), stage), "$.recorded")).isEqualTo(15);
+
+        String csv = preview("", new ClassPathResource(name + "csv").getContentAsByteArray(), stage);
+        assertThat(list(csv, "lines[*].outcome")).hasSize(15).containsOnly("UNCHANGED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"es", "en"})
+    void an_export_is_accepted_back_unchanged_and_has_no_values_of_firms(String language) {
+        Stage stage = scene.registered();
+        indicator(stage, "Ventas");
+        send(200, "", "Ventas;2024-03-04;-1250,5;=1+1\nVentas;2025;6164;Censo \"A\"\nVentas;2025;77;;" + firm(stage, true), stage);
+        String path = "/api/initiatives/" + stage.initiative() + "/measurements.";
+
+        for (String format : List.of("csv", "csv?excel=true", "xlsx")) {
+            byte[] file = Answer.bytes(mvc, 200, get(path + format).header("Accept-Language", language).with(as.person(stage.director())));
+            String read = preview("", file, stage);
+
+            assertThat(list(read, "lines[*].heading")).containsOnly(language.equals("es") ? "Valor" : "Value");
+            assertThat(list(read, "lines[*].value")).containsExactly(-1250.5, 6164);
+            assertThat(list(read, "lines[*].source")).containsExactly("=1+1", "Censo \"A\"");
+            assertThat(list(read, "warnings[*].code")).containsExactly("UNCHANGED");
+            assertThat(JsonPath.<Integer>read(send(200, "", JsonPath.read(read, "$.text"), stage), "$.recorded")).isZero();
+        }
+        assertThat(api(path + "csv", scene.adviser(stage))).contains("\"'=1+1\"");
+        Answer.of(mvc, 404, get(path + "csv").with(as.person(scene.registered().director())));
+    }
+
+    private String preview(String query, byte[] file, Stage stage) {
+        return Answer.of(mvc, 200, multipart("/api/initiatives/" + stage.initiative() + "/measurements/file" + query)
+                .file(new MockMultipartFile("file", "mediciones", null, file))
+                .with(as.person(stage.director())));
+    }
+
+    private String send(int status, String suffix, String text, Stage stage) {
+        return Answer.of(mvc, status, post("/api/initiatives/" + stage.initiative() + "/measurements" + suffix).with(as.person(stage.director())),
+                JsonMapper.shared().writeValueAsString(Map.of("text", text)));
+    }
+
+    private static List<Object> list(String json, String path) {
+        return JsonPath.read(json, "$." + path);
+    }
+
+    /** The path that a page redirects to. */
+    private String next(AbstractMockHttpServletRequestBuilder<?> request, Stage stage) {
+        MvcTestResult result = MockMvcTester.create(mvc).perform(request.with(as.visitor(stage.director())).accept("text/html"));
+        assertThat(result).hasStatus(302);
+        return Objects.requireNonNull(result.getResponse().getRedirectedUrl());
+    }
+
+    private static MockHttpServletRequestBuilder confirmation(String path, String previewPage) {
+        MockHttpServletRequestBuilder request = post(path);
+        Pattern.compile("name=\"(upload|digest)\" value=\"([^\"]+)\"").matcher(previewPage).results().forEach(it -> request.param(it.group(1), it.group(2)));
+        return request;
     }
 
     private static byte[] workbook() throws IOException {

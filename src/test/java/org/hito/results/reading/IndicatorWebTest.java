@@ -8,7 +8,9 @@ import com.jayway.jsonpath.JsonPath;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
@@ -22,6 +24,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import tools.jackson.databind.json.JsonMapper;
 
 /** An indicator from its definition to its reading, by page and by interface. */
 @HitoTest
@@ -214,19 +217,19 @@ class IndicatorWebTest {
         UUID director = stage.director();
         String results = "/initiatives/" + stage.initiative() + "/results";
         page(302, defined(results, director).param("known", "NO"), director);
-        String lines = results + "/lines";
-        String headed = "Indicador\tFecha\tValor\tFuente\n";
-        String good = "firmas  certificadas\t" + TODAY + "\t1.250,5\n";
+        String path = "/api/initiatives/" + stage.initiative() + "/measurements";
+        Function<String, MockHttpServletRequestBuilder> lines = text ->
+                post(path).contentType("application/json").content(JsonMapper.shared().writeValueAsString(Map.of("text", text)));
+        String good = "Indicador\tFecha\tValor\tFuente\nfirmas certificadas\t" + TODAY + "\t1.250,5\n";
 
-        String refused = page(422, post(lines).param("text", headed + good + "Otro\t31/02/2026\tmucho\n"), director);
-        assertThat(refused).contains("Línea 3, indicador", "Línea 3, fecha", "Línea 3, valor", "1.250,5");
-        page(422, post(lines).param("text", " "), director);
-        page(302, post(lines).param("text", headed + good), director);
+        String refused = api(422, lines.apply(good + "Otro\t31/02/2026\tmucho\n"), director);
+        assertThat(refused).contains("lines[2].indicator", "lines[2].day", "lines[2].value");
+        api(422, lines.apply(" "), director);
+        assertThat(api(200, lines.apply(good), director)).isEqualTo("{\"recorded\":1}");
 
         String list = api(200, get("/api" + results.replace("results", "indicators")), director);
         assertThat(JsonPath.<Double>read(list, "$.items[0].last.value")).isEqualTo(1250.5);
         String sent = "{\"text\":\"Firmas certificadas;%s;7;Censo\"}".formatted(TODAY);
-        String path = "/api/initiatives/" + stage.initiative() + "/measurements";
         assertThat(api(200, post(path).contentType("application/json").content(sent), director))
                 .isEqualTo("{\"recorded\":1}");
         api(403, post(path).contentType("application/json").content(sent), scene.chair(stage));

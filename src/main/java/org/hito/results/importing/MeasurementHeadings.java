@@ -17,7 +17,7 @@ import org.hito.spreadsheet.value.PeriodParts;
 import org.springframework.context.MessageSource;
 
 /** Interprets the headings of a table of measurements, in Spanish and English. */
-final class Headings {
+final class MeasurementHeadings {
     private static final Pattern TEXT_AND_YEAR = Pattern.compile("(.*[^\\d\\s])[\\s_]+(\\d{4}\\D*)");
 
     /** A known word is better evidence of a heading row than periods, and those are better than an indicator's name. */
@@ -35,7 +35,7 @@ final class Headings {
     private final Pattern excludedWords;
     private final Pattern rowNumbers;
 
-    Headings(MessageSource texts, IndicatorNames indicators) {
+    MeasurementHeadings(MessageSource texts, IndicatorNames indicators) {
         this.indicators = indicators;
         fields = Vocabulary.of(texts, MeasurementField.class);
         dateWords = words(texts, "MeasurementField.DAY.also");
@@ -45,7 +45,7 @@ final class Headings {
     }
 
     private static Pattern words(MessageSource texts, String key) {
-        return Pattern.compile(Vocabulary.words(texts, key).stream().map(Headings::plain).collect(Collectors.joining("|", "\\b(?:", ")\\b")));
+        return Pattern.compile(Vocabulary.words(texts, key).stream().map(MeasurementHeadings::plain).collect(Collectors.joining("|", "\\b(?:", ")\\b")));
     }
 
     private static String plain(String heading) {
@@ -100,7 +100,7 @@ final class Headings {
             return 0;
         }
         int named = (int) cells.stream().filter(it -> indicators.knows(it.text())).count();
-        List<Cell> periods = cells.stream().filter(Headings::isPeriod).toList();
+        List<Cell> periods = cells.stream().filter(MeasurementHeadings::isPeriod).toList();
         // "Fuente" also begins titles and footnotes
         int words = (int) cells.stream().map(it -> fields.find(it.text())).filter(it -> it != null && it != SOURCE).count();
         if (periods.isEmpty()) {

@@ -1,0 +1,227 @@
+package org.hito.results.importing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.hito.platform.BadInput;
+import org.hito.platform.MessageBundles;
+import org.hito.platform.ProblemException;
+import org.hito.spreadsheet.file.SheetReader;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.Mapping;
+import org.hito.spreadsheet.mapping.Question;
+import org.hito.spreadsheet.mapping.Remark;
+import org.hito.spreadsheet.value.ValueError;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.MessageSource;
+import org.springframework.core.io.ClassPathResource;
+
+/** Files and layouts give the values that they mean, and so does the text that their preview returns. */
+class MeasurementTableTest {
+    private static final MessageSource TEXTS = MessageBundles.of("i18n/measurement-import");
+
+    private final SheetReader reader = new SheetReader();
+    private final MeasurementSchema schema = new MeasurementSchema(TEXTS, List.of(
+            TestIndicators.of("Exportaciones", "USD"),
+            TestIndicators.of("Empleo formal en la cadena", "personas"),
+            TestIndicators.of("Ahorro en compras", "%"),
+            TestIndicators.of("Total de empresas", "firmas"),
+            TestIndicators.of("Ventas", "millones de pesos")));
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            three-decimals-as-thousands.csv | Aho 2026-09-30 6.16, Aho 2026-10-31 7.25, Aho 2026-11-30 0.13
+            value-column-guessed-baseline.csv | Exp 2026-11-30 410, Emp 2026-11-30 31
+            year-and-month-in-two-columns.csv | Exp 2025-01-31 100, Exp 2025-02-28 110, Exp 2025-03-31 120
+            provisional-years.csv | Exp 2023-12-31 110, Exp 2024-12-31 120, Exp 2025-12-31 130
+            month-first-dates.csv | Exp 2026-10-01 100, Exp 2026-11-02 110, Exp 2026-11-30 120
+            date-system-1904-measurements.xlsx | Exp 2026-09-30 100, Exp 2026-10-31 110
+            percent-formats.xlsx | Aho 2026-08-31 12.5, Aho 2026-09-29 14, Aho 2026-10-30 12.5
+            period-as-yyyymm.xlsx | Exp 2026-09-30 100, Exp 2026-10-31 110
+            more-than-two-decimals.csv | Exp 2026-03-31 118342.66, Exp 2026-06-30 120906.47
+            one-indicator-own-date-heading.csv | Exp 2026-09-30 100, Exp 2026-10-31 110
+            date-cell-with-time.xlsx | Exp 2026-11-07 5
+            merged-indicator.xlsx | Exp 2023-12-31 100, Exp 2024-12-31 110, Exp 2025-12-31 120
+            footnotes-measurements.csv | Exp 2024-12-31 100, Exp 2025-12-31 110
+            strict-ooxml.xlsx | Exp 2026-11-03 1234.5, Emp 2026-10-05 2480, Aho 2026-09-28 12.25
+            """)
+    void reads_a_file_without_a_question(String name, String expected) throws IOException {
+        Mapping mapping = file(name);
+
+        assertThat(values(mapping)).containsExactly(expected.split(", "));
+        assertThat(mapping.settled()).isTrue();
+    }
+
+    /** A tilde separates the rows. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Ventas;2025;1,5 | Ven 2025-12-31 1.5
+            Ventas;2024;2024 ~ Ventas;2025;2025 | Ven 2024-12-31 2024, Ven 2025-12-31 2025
+            Ventas;2024;7;Censo ~ Total de empresas;2025;8 | Ven 2024-12-31 7, Tot 2025-12-31 8
+            Ventas;ayer;mucho | Ven ? ?
+            Ventas;2024;7 ~ Ventas;2025; | Ven 2024-12-31 7, Ven 2025-12-31 ?
+            Qué;Cuándo;Cuánto ~ Ventas;2025;7 | Ven 2025-12-31 7
+            N°;Código;Indicador;Fecha;Meta 2025;Logro;% avance ~ 1;77;Ventas;2025;10;7;70 | Ven 2025-12-31 7
+            ;Indicador;Fecha;Toneladas ~ 1;Ventas;2024;7 ~ 2;Ventas;2025;8 | Ven 2024-12-31 7, Ven 2025-12-31 8
+            Indicador;Línea base 2023;Meta 2025;Avance 2025 ~ Ventas;1;9;7 | Ven 2025-12-31 7
+            Indicador;2024;;2025; ~ ;Meta;Real;Meta;Real ~ Ventas;9;7;10;8 | Ven 2024-12-31 7, Ven 2025-12-31 8
+            Indicador;Año;Ene;Feb;Total ~ Ventas;2024;7;8;15 | Ven 2024-01-31 7, Ven 2024-02-29 8
+            Indicador;Mes;2024;2025 ~ Ventas;Enero;7;8 | Ven 2024-01-31 7, Ven 2025-01-31 8
+            Año;Mes;Ventas ~ 2024;Nov;7 ~ ;Dic;8 ~ 2025;Ene;9 | Ven 2024-11-30 7, Ven 2024-12-31 8, Ven 2025-01-31 9
+            Año;Mes;Ventas ~ 2024;Nov;7 ~ 2024;;80 | Ven 2024-11-30 7, Ven ? 80
+            Año;Semestre;Ventas ~ 2024;1;7 ~ 2024;2;8 | Ven 2024-06-30 7, Ven 2024-12-31 8
+            Año;Mes;Día;Ventas ~ 2024;3;4;7 | Ven 2024-03-04 7
+            Año;Fecha;Ventas ~ 2024;2024-03-04;7 | Ven 2024-03-04 7
+            Año;Mes;Fecha de corte;Ventas ~ 2024;5;2025-01-15;7 ~ 2024;6;2025-01-15;8 | Ven 2024-05-31 7, Ven 2024-06-30 8
+            Año(aaaa)-Mes(mm);Ventas ~ 202401;45000 ~ 202402;46000 | Ven 2024-01-31 45000, Ven 2024-02-29 46000
+            Año;Ventas;Exportaciones ~ 2024;2010;2020 | Ven 2024-12-31 2010, Exp 2024-12-31 2020
+            Año;Ventas;Ahorro en compras (%) ~ 2024;1.250,5;7.25 | Ven 2024-12-31 1250.5, Aho 2024-12-31 7.25
+            Empresa;Ventas 2024;Exportaciones 2025 ~ Telares;7;8 | Ven 2024-12-31 7, Exp 2025-12-31 8
+            ;2025;2024 ~ Ventas;8;7 | Ven 2025-12-31 8, Ven 2024-12-31 7
+            Indicador;Fecha;Valor ~ Ventas;2024;7 ~ ;2025;8 | Ven 2024-12-31 7, Ven 2025-12-31 8
+            Fecha;Ventas ~ 01/02/2024;7 ~ 01/30/2024;.. | Ven 2024-01-02 7
+            Fecha;Ventas ~ 2023;1,5 ~ 2024;2,5 ~ 2025;3.5 | Ven 2023-12-31 1.5, Ven 2024-12-31 2.5, Ven 2025-12-31 ?
+            Fecha;Ventas ~ 30/01/2024;7 ~ 31/01/2024;8 ~ 02/28/2024;9 | Ven 2024-01-30 7, Ven 2024-01-31 8, Ven ? 9
+            """)
+    void reads_a_layout_without_a_question(String rows, String expected) {
+        Mapping mapping = text(rows.replace(" ~ ", "\n"));
+
+        assertThat(values(mapping)).containsExactly(expected.split(", "));
+        assertThat(mapping.settled()).isTrue();
+    }
+
+    @Test
+    void reads_quarters_under_merged_years() throws IOException {
+        assertThat(values(file("merged-heading-quarters.xlsx"))).isEqualTo(quarters("Exp", 101));
+        assertThat(values(file("dane-quarters-with-marks.xlsx")))
+                .hasSize(16)
+                .containsSequence(quarters("Exp", 101))
+                .containsSequence(quarters("Emp", 11));
+    }
+
+    @Test
+    void reads_more_than_a_hundred_periods() throws IOException {
+        assertThat(values(file("more-than-100-columns.xlsx"))).hasSize(110).startsWith("Exp 2017-01-28 1").endsWith("Exp 2026-02-28 110");
+    }
+
+    @Test
+    void reads_published_periods_and_asks_about_a_bare_number() throws IOException {
+        Mapping mapping = file("period-forms.csv");
+
+        assertThat(mapping.openQuestions()).extracting(Question::key).containsExactly("periodKind.B");
+        assertThat(values(answered(mapping, "periodKind", "SEMESTER")))
+                .extracting(it -> it.split(" ", -1)[1])
+                .containsExactly("2025-06-30", "2023-01-31", "2023-12-31", "2024-12-31", "2022-12-31", "2021-12-31", "2026-01-31", "2026-02-15",
+                        "2026-03-31", "2025-12-31", "2024-06-30", "2022-03-31", "2020-12-31", "2021-09-30", "2026-04-30", "2019-01-01");
+    }
+
+    @Test
+    void reads_published_numbers_and_names_errors() throws IOException {
+        Mapping mapping = file("number-forms.csv");
+        MeasurementTable table = schema.read(mapping.sheet());
+
+        assertThat(values(mapping)).containsExactly("Exp 2026-11-01 -1250", "Exp 2026-11-02 1200", "Exp 2026-11-03 1500000",
+                "Exp 2026-11-04 1200000", "Exp 2026-11-05 3.5", "Exp 2026-11-07 ?");
+        assertThat(table.values().get(5).amount().error()).isEqualTo(ValueError.SPREADSHEET_ERROR);
+        assertThat(table.remarks()).extracting(it -> it.code() + it.rows()).containsExactly("NO_VALUE[7]");
+    }
+
+    @Test
+    void rejects_an_unclosed_quote() {
+        assertThatThrownBy(() -> file("unclosed-quote-measurements.csv"))
+                .isInstanceOfSatisfying(ProblemException.class, it -> assertThat(it.messageKey()).contains("quote"));
+    }
+
+    @Test
+    void names_footnotes_and_unused_columns() throws IOException {
+        assertThat(file("footnotes-measurements.csv").remarks()).extracting(it -> it.code() + it.rows()).containsExactly("FOOTNOTE[5]", "FOOTNOTE[6]");
+        assertThat(file("value-column-guessed-baseline.csv").remarks()).extracting(it -> it.code() + it.columns()).containsExactly("UNUSED_COLUMN[C, D]");
+    }
+
+    @Test
+    void asks_once_for_the_indicator_of_a_series_without_a_name() throws IOException {
+        Mapping mapping = file("single-series-without-name.csv");
+
+        assertThat(mapping.openQuestions()).extracting(Question::key).containsExactly("indicator", "dateOrder.C");
+        assertThat(values(mapping)).containsExactly("? 2026-11-03 410.5", "? 2026-11-04 412.25");
+        assertThat(values(answered(mapping, "indicator", "exportaciones"))).containsExactly("Exp 2026-11-03 410.5", "Exp 2026-11-04 412.25");
+        assertThat(schema.read(answered(mapping, "indicator", "Ventas").sheet()).remarks()).extracting(Remark::code).containsExactly("OTHER_UNIT");
+    }
+
+    @Test
+    void asks_once_for_each_unknown_name() {
+        Mapping mapping = text("Concepto;2024;2025\nVentas externas;7;8\nImportaciones;1;2");
+
+        assertThat(mapping.openQuestions()).extracting(Question::key).containsExactly("indicator.2", "indicator.3");
+        assertThat(values(answered(answered(mapping, "indicator.2", "Exportaciones"), "indicator.3", "SKIP")))
+                .containsExactly("Exp 2024-12-31 7", "Exp 2025-12-31 8");
+    }
+
+    @Test
+    void asks_for_one_country_of_a_world_bank_file() {
+        Mapping mapping = text("Data Source;World Development Indicators\n\nLast Updated Date;2025-07-01\n\n"
+                + "Country Name;Country Code;Indicator Name;Indicator Code;2022;2023;2024\n"
+                + IntStream.range(0, 30).mapToObj(it -> "Country %d;C%<d;Savings (%% of GDP);NY.GNS;;%<d.164;7.2531\n".formatted(it)).collect(Collectors.joining()));
+
+        assertThat(mapping.openQuestions()).extracting(Question::key).containsExactly("series", "indicator");
+        assertThat(values(answered(answered(mapping, "series", "Country 6"), "indicator", "Ahorro en compras")))
+                .containsExactly("Aho 2023-12-31 6.16", "Aho 2024-12-31 7.25");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Bruto;Neto", "Cantidad;Valor FOB", "Valor;Valor", "Línea base;Meta"})
+    void never_picks_a_value_column(String headings) {
+        Mapping mapping = text("Indicador;Fecha;" + headings + "\nVentas;2025;7;8");
+
+        assertThat(mapping.settled()).isFalse();
+        assertThat(values(mapping)).containsExactly("Ven 2025-12-31 ?");
+        assertThat(values(answered(mapping, "valueColumn", "D"))).containsExactly("Ven 2025-12-31 8");
+        assertThatThrownBy(() -> answered(mapping, "valueColumn", "Otra")).isInstanceOf(BadInput.class);
+    }
+
+    private static List<String> quarters(String indicator, int first) {
+        return IntStream.range(0, 8)
+                .mapToObj(it -> indicator + " " + YearMonth.of(2024, 3).plusMonths(3L * it).atEndOfMonth() + " " + (first + it))
+                .toList();
+    }
+
+    private static Mapping answered(Mapping mapping, String key, String answer) {
+        return mapping.with(Answers.NONE.with(key, answer));
+    }
+
+    private Mapping file(String name) throws IOException {
+        byte[] content = new ClassPathResource("spreadsheets/" + name).getContentAsByteArray();
+        return Mapping.of(schema, List.of(reader.open(name, content)), Answers.NONE);
+    }
+
+    private Mapping text(String text) {
+        return Mapping.of(schema, List.of(reader.paste(text)), Answers.NONE);
+    }
+
+    private List<String> values(Mapping mapping) {
+        List<SheetValue> values = schema.read(mapping.sheet()).values();
+        String returned = new MeasurementText(mapping, TEXTS).aligned(values).text();
+        assertThat(printed(schema.read(text(returned).sheet()).values())).as(returned).isEqualTo(printed(values));
+        return printed(values);
+    }
+
+    private static List<String> printed(List<SheetValue> values) {
+        return values.stream()
+                .map(it -> String.join(" ",
+                        Optional.ofNullable(it.indicator()).map(found -> found.name().substring(0, 3)).orElse("?"),
+                        Objects.toString(it.date(), "?"),
+                        Optional.ofNullable(it.amount().value()).map(BigDecimal::toPlainString).orElse("?")))
+                .toList();
+    }
+}
