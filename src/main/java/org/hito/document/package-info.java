@@ -1,5 +1,5 @@
 /**
- * Stores uploaded evidence files and checks who may read them. It also reads spreadsheets for imports.
+ * Stores uploaded evidence files and checks who may read them.
  */
 @ApplicationModule(
         allowedDependencies = {"audit", "audit :: *", "command", "identity", "identity :: *", "initiative", "platform",

@@ -130,7 +130,7 @@ public class BringInInitiativeStart implements FormCommand<None, Initiative> {
     }
 
     /** The errors that these answers would be rejected with. Changes nothing. */
-    List<FieldError> errors(TaskForms.Handed form, ObjectNode answers) {
+    public List<FieldError> errors(TaskForms.Handed form, ObjectNode answers) {
         try {
             submission.accept(form.schema(), answers, form.initial(), null, this::validate);
             return List.of();

@@ -53,7 +53,7 @@ public class KnownNames {
     }
 
     /** Warns of actors whose tax id belongs to another name, in the register or in an earlier row. */
-    List<String> otherNames(ObjectNode data) {
+    public List<String> otherNames(ObjectNode data) {
         Map<String, String> holders = new HashMap<>();
         List<String> warnings = new ArrayList<>();
         for (JsonNode actor : data.path("actors")) {

@@ -11,10 +11,7 @@ class InvitationRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(RecordType.of("invitation-list", "invitation_list")
-                .parts("invitation")
-                .events("identity.invitation-withdrawn", "identity.person-invited")
-                .address("/invitation-lists/{id}")
-                .titledBy("file_name"));
+        return List.of(RecordType.of("invitation-list", "invitation")
+                .events("identity.invitation-withdrawn", "identity.person-invited"));
     }
 }

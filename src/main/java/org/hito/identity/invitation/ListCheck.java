@@ -4,143 +4,145 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.hito.identity.PeopleSheets;
+import java.util.stream.Stream;
 import org.hito.identity.PersonRules;
 import org.hito.identity.Role;
 import org.hito.identity.invitation.PeopleList.ListColumn;
 import org.hito.identity.invitation.PeopleList.ListedPerson;
 import org.hito.identity.invitation.PeopleList.SumOfList;
 import org.hito.platform.PlainName;
+import org.hito.spreadsheet.mapping.ImportField;
+import org.hito.spreadsheet.mapping.ImportWarning;
+import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.mapping.Mapping;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.ProblemGroup;
+import org.hito.spreadsheet.mapping.Remark;
+import org.hito.spreadsheet.mapping.RowRanges;
+import org.hito.spreadsheet.mapping.Vocabulary;
+import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.upload.Upload;
+import org.springframework.context.MessageSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Says line by line who is on a list, and what has to be mended before that person can be invited. */
+/** Validates each person on an uploaded list, and finds those who already have an account. */
 @Component
 class ListCheck {
 
     private static final int EXAMPLES = 3;
 
     private final PersonRules rules;
-    private final PeopleWords words;
     private final Namesakes namesakes;
     private final JdbcClient jdbc;
+    private final MessageSource texts;
+    private final Vocabulary<Role> roleWords;
 
-    ListCheck(PersonRules rules, PeopleWords words, Namesakes namesakes, JdbcClient jdbc) {
+    ListCheck(PersonRules rules, Namesakes namesakes, JdbcClient jdbc, MessageSource texts) {
         this.rules = rules;
-        this.words = words;
         this.namesakes = namesakes;
         this.jdbc = jdbc;
+        this.texts = texts;
+        this.roleWords = Vocabulary.of(texts, Role.class);
     }
 
-    PeopleList read(ListTable.Brought brought) {
-        List<PeopleSheets.Line> sums =
-                brought.lines().stream().filter(it -> words.sum(first(it))).toList();
-        List<PeopleSheets.Line> people =
-                brought.lines().stream().filter(it -> !sums.contains(it)).toList();
-        ListTable.Brought list =
-                new ListTable.Brought(brought.id(), brought.fileName(), brought.header(), brought.columns(), people);
-        List<ListColumn> columns = columns(list);
+    PeopleList read(Upload upload) {
+        MappedSheet sheet = upload.mapping().sheet();
         Map<String, Integer> seen = new HashMap<>();
-        List<ListedPerson> all = list.lines().stream()
-                .map(it -> person(it, list.columns(), seen))
-                .toList();
-        Set<String> here = here(all.stream().map(ListCheck::key).toList());
+        List<ListedPerson> all = rows(sheet).map(it -> person(it, seen)).toList();
+        Set<String> here = here(seen.keySet());
         Set<String> names = namesakes.all().keySet();
-        List<ListedPerson> known = all.stream()
-                .filter(it ->
-                        it.email().isEmpty() ? names.contains(PlainName.of(it.displayName())) : here.contains(key(it)))
-                .toList();
-        Set<Integer> knownLines = known.stream().map(ListedPerson::line).collect(Collectors.toSet());
-        List<ListedPerson> fresh =
-                all.stream().filter(it -> !knownLines.contains(it.line())).toList();
+        Predicate<ListedPerson> known = it -> it.email().isEmpty()
+                ? names.contains(PlainName.of(it.displayName()))
+                : here.contains(it.email().toLowerCase(Locale.ROOT));
+        List<ListedPerson> fresh = all.stream().filter(known.negate()).toList();
+        List<ListedPerson> wrong = fresh.stream().filter(it -> !it.errors().isEmpty()).toList();
         return new PeopleList(
-                list.id(),
-                list.fileName(),
-                columns,
+                upload.id(),
+                upload.fileName(),
+                IntStream.range(0, sheet.sheet().header().size()).mapToObj(it -> column(sheet, it)).toList(),
                 fresh.stream().filter(it -> it.errors().isEmpty()).toList(),
-                fresh.stream().filter(it -> !it.errors().isEmpty()).toList(),
-                known,
-                sums.stream().map(it -> new SumOfList(it.number(), first(it))).toList());
+                wrong,
+                all.stream().filter(known).toList(),
+                sheet.sheet().left().stream()
+                        .filter(it -> it.kind() == LeftOut.Kind.TOTAL)
+                        .map(it -> new SumOfList(it.line(), it.words()))
+                        .toList(),
+                ProblemGroup.of(wrong.stream().flatMap(ListCheck::occurrences)),
+                warnings(upload.mapping()));
     }
 
-    private static String first(PeopleSheets.Line line) {
-        return line.cells().stream()
-                .map(String::strip)
-                .filter(it -> !it.isEmpty())
-                .findFirst()
-                .orElse("");
+    private static Stream<PersonRow> rows(MappedSheet sheet) {
+        return sheet.sheet().lines().stream().map(it -> new PersonRow(sheet, it));
     }
 
-    private static String key(ListedPerson person) {
-        return person.email().toLowerCase(Locale.ROOT);
+    private static Stream<ProblemGroup.Occurrence> occurrences(ListedPerson person) {
+        String who = person.displayName().isEmpty() ? person.email() : person.displayName();
+        return person.errors().stream().map(it -> new ProblemGroup.Occurrence(person.line(), "", it.message(), who));
     }
 
-    private static List<ListColumn> columns(ListTable.Brought list) {
-        return IntStream.range(0, list.header().size())
-                .mapToObj(i -> new ListColumn(
-                        list.header().get(i).strip(),
-                        list.lines().stream()
-                                .map(it -> cell(it, i))
-                                .filter(it -> !it.isEmpty())
-                                .distinct()
-                                .limit(EXAMPLES)
-                                .toList(),
-                        list.columns().get(i).isEmpty()
-                                ? null
-                                : PeopleColumn.valueOf(list.columns().get(i))))
-                .toList();
+    private List<ImportWarning> warnings(Mapping mapping) {
+        List<Remark> remarks = new ArrayList<>(mapping.remarks());
+        mapping.problems().forEach(it -> remarks.add(Remark.of("COLUMNS_UNCLEAR", it)));
+        remark("FURTHER_ADDRESSES", mapping.sheet(), it -> it.addresses().size() > 1).ifPresent(remarks::add);
+        remark("ERROR_CELL", mapping.sheet(), PersonRow::hasErrorCell).ifPresent(remarks::add);
+        return remarks.stream().map(it -> it.in(texts)).toList();
     }
 
-    /** @param seen in which line an address stood first */
-    private ListedPerson person(PeopleSheets.Line line, List<String> columns, Map<String, Integer> seen) {
-        String name = (of(line, columns, PeopleColumn.NAME) + " " + of(line, columns, PeopleColumn.SURNAME)).strip();
-        String email = of(line, columns, PeopleColumn.EMAIL);
+    private static Optional<Remark> remark(String code, MappedSheet sheet, Predicate<PersonRow> applies) {
+        List<Integer> rows = rows(sheet).filter(applies).map(it -> it.line().number()).toList();
+        return rows.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Remark.of(code, Message.of("identity.list.warning." + code, RowRanges.of(rows))).inRows(rows));
+    }
+
+    private static ListColumn column(MappedSheet sheet, int column) {
+        ImportField field = sheet.field(column);
+        return new ListColumn(
+                sheet.sheet().header().get(column),
+                sheet.sheet().lines().stream().map(it -> it.cell(column)).filter(it -> !it.isEmpty()).distinct().limit(EXAMPLES).toList(),
+                field == null ? null : PersonField.valueOf(field.key()).group());
+    }
+
+    /** @param seen the first row of each address so far */
+    private ListedPerson person(PersonRow row, Map<String, Integer> seen) {
+        int number = row.line().number();
+        String name = row.name();
+        String email = row.addresses().stream().findFirst().orElse("");
         PersonRules.Check check = rules.check().displayName(name).email(email.isEmpty() ? null : email);
-        Set<Role> roles = roles(of(line, columns, PeopleColumn.ROLES), check);
+        Set<Role> roles = roles(row, check);
         check.roles(roles);
-        Integer before = email.isEmpty() ? null : seen.putIfAbsent(email.toLowerCase(Locale.ROOT), line.number());
+        Integer before = email.isEmpty() ? null : seen.putIfAbsent(email.toLowerCase(Locale.ROOT), number);
         if (before != null) {
             check.refuse("email", "twice", before);
         }
-        return new ListedPerson(line.number(), name, email, roles, check.errors());
+        return new ListedPerson(number, name, email, roles, check.errors());
     }
 
-    private Set<Role> roles(String cell, PersonRules.Check check) {
+    private Set<Role> roles(PersonRow row, PersonRules.Check check) {
         Set<Role> roles = EnumSet.noneOf(Role.class);
-        for (String written : cell.split("[,;/|\\n]")) {
-            Role role = words.role(written);
-            if (role != null) {
+        for (String written : row.roles()) {
+            Role role = roleWords.find(written);
+            if (role == null) {
+                check.refuse("roles", "unknown", written);
+            } else {
                 roles.add(role);
-            } else if (!written.isBlank()) {
-                check.refuse("roles", "unknown", written.strip());
             }
         }
         return roles;
     }
 
     private Set<String> here(Collection<String> emails) {
-        List<String> asked = new ArrayList<>(new HashSet<>(emails));
         return Set.copyOf(jdbc.sql("SELECT DISTINCT lower(email) FROM person WHERE lower(email) = ANY (?)")
-                .param(asked.toArray(String[]::new))
+                .param(emails.toArray(String[]::new))
                 .query(String.class)
                 .list());
-    }
-
-    private static String of(PeopleSheets.Line line, List<String> columns, PeopleColumn column) {
-        int place = columns.indexOf(column.name());
-        return place < 0 ? "" : cell(line, place);
-    }
-
-    private static String cell(PeopleSheets.Line line, int place) {
-        return place < line.cells().size()
-                ? line.cells().get(place).replaceAll("\\s+", " ").strip()
-                : "";
     }
 }

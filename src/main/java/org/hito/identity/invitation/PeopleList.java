@@ -6,6 +6,8 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.identity.Role;
 import org.hito.platform.InvalidData;
+import org.hito.spreadsheet.mapping.ImportWarning;
+import org.hito.spreadsheet.mapping.ProblemGroup;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param wrong what has to be mended in the file first
  * @param known who has an account already
  * @param left lines that add up the others, which were not read
+ * @param problems the errors of {@code wrong}, each message once
+ * @param warnings every assumption, and everything that was not used
  */
 public record PeopleList(
         UUID id,
@@ -23,7 +27,9 @@ public record PeopleList(
         List<ListedPerson> ready,
         List<ListedPerson> wrong,
         List<ListedPerson> known,
-        List<SumOfList> left) {
+        List<SumOfList> left,
+        List<ProblemGroup> problems,
+        List<ImportWarning> warnings) {
 
     /**
      * @param examples the first words that stand in it
@@ -38,9 +44,4 @@ public record PeopleList(
     @Schema(name = "PersonOfList")
     public record ListedPerson(
             int line, String displayName, String email, Set<Role> roles, List<InvalidData.Error> errors) {}
-
-    /** Whether the file says who the people are. */
-    public boolean clear() {
-        return columns.stream().anyMatch(it -> it.column() == PeopleColumn.NAME);
-    }
 }

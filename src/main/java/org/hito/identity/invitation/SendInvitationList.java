@@ -1,5 +1,6 @@
 package org.hito.identity.invitation;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.hito.command.ButtonCommand;
@@ -8,8 +9,12 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.identity.Role;
+import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.hito.spreadsheet.upload.ImportProgress;
+import org.hito.spreadsheet.upload.Upload;
+import org.hito.spreadsheet.upload.UploadStore;
 import org.springframework.http.HttpStatus;
 
 /** Invites everybody on an uploaded list whose line is valid, and discards the list. */
@@ -31,14 +36,16 @@ public class SendInvitationList
 
     public record InvitedOfList(String displayName, PersonInvitations.Sent sent) {}
 
-    private final InviteList lists;
-    private final ListTable table;
+    private final PeopleImporter lists;
+    private final UploadStore uploads;
+    private final ImportProgress progress;
     private final PersonInvitations invitations;
     private final People people;
 
-    SendInvitationList(InviteList lists, ListTable table, PersonInvitations invitations, People people) {
+    SendInvitationList(PeopleImporter lists, UploadStore uploads, ImportProgress progress, PersonInvitations invitations, People people) {
         this.lists = lists;
-        this.table = table;
+        this.uploads = uploads;
+        this.progress = progress;
         this.invitations = invitations;
         this.people = people;
     }
@@ -61,16 +68,25 @@ public class SendInvitationList
 
     @Override
     public List<InvitedOfList> execute(Mailing mailing) {
-        PeopleList list = lists.read(mailing.list);
-        if (list.ready().isEmpty()) {
+        Upload upload = lists.open(mailing.list);
+        if (!uploads.delete(upload.id())) {
+            throw new NotFound("problem.import-not-found");
+        }
+        List<PeopleList.ListedPerson> ready = lists.read(upload).ready();
+        if (ready.isEmpty()) {
             throw StateMoved.slip("problem.people-list-nobody");
         }
-        table.drop(mailing.list);
-        return list.ready().stream()
-                .map(it -> new InvitedOfList(
-                        it.displayName(),
+        try (ImportProgress.Task task = progress.track(upload.fileName())) {
+            task.expect(ready.size());
+            List<InvitedOfList> invited = new ArrayList<>();
+            for (PeopleList.ListedPerson person : ready) {
+                invited.add(new InvitedOfList(
+                        person.displayName(),
                         invitations.invite(new PersonInvitations.NewInvitation(
-                                it.displayName(), it.email(), it.roles(), null, mailing.language))))
-                .toList();
+                                person.displayName(), person.email(), person.roles(), null, mailing.language))));
+                task.advance(1);
+            }
+            return invited;
+        }
     }
 }

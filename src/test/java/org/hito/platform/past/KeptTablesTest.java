@@ -45,7 +45,6 @@ class KeptTablesTest {
             "inbox_saved_filter",
             "inbox_start_draft",
             "invitation",
-            "invitation_list",
             "keeping_gone",
             "modelling_bulk_item",
             "modelling_bulk_run",

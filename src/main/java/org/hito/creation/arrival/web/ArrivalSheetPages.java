@@ -2,26 +2,29 @@ package org.hito.creation.arrival.web;
 
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Objects;
+import java.util.UUID;
 import org.hito.command.NotACommand;
-import org.hito.creation.arrival.ArrivalTemplate;
 import org.hito.creation.arrival.BringInInitiativeStart;
-import org.hito.creation.arrival.ReadArrivalSheets.Brought;
-import org.hito.creation.arrival.ReadArrivalSheets;
-import org.hito.creation.arrival.ReadSheets;
-import org.hito.document.UploadDocument;
-import org.hito.platform.BadInput;
-import org.hito.platform.TooLarge;
-import org.hito.platform.file.WrongFileType;
+import org.hito.creation.arrival.workbook.ArrivalTemplate;
+import org.hito.creation.arrival.workbook.InitiativeImporter;
+import org.hito.creation.arrival.workbook.ReadSheets;
 import org.hito.platform.past.TodayOnly;
+import org.hito.spreadsheet.mapping.Mapping;
+import org.hito.spreadsheet.mapping.MappingSummary;
+import org.hito.spreadsheet.upload.ImportOptions;
+import org.hito.spreadsheet.upload.Imports;
+import org.hito.spreadsheet.upload.Upload;
+import org.hito.spreadsheet.upload.UploadForm;
+import org.hito.spreadsheet.upload.UploadedFile;
 import org.hito.workflow.task.FormCommands;
-import org.hito.workflow.task.StartDrafts;
-import org.springframework.http.HttpStatus;
+import org.jspecify.annotations.Nullable;
+import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseBody;
@@ -34,15 +37,17 @@ class ArrivalSheetPages {
 
     private static final String WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
-    private final ReadArrivalSheets sheets;
+    private final InitiativeImporter importer;
+    private final Imports imports;
+    private final UploadForm uploadForm;
     private final ArrivalTemplate template;
-    private final StartDrafts drafts;
     private final FormCommands forms;
 
-    ArrivalSheetPages(ReadArrivalSheets sheets, ArrivalTemplate template, StartDrafts drafts, FormCommands forms) {
-        this.sheets = sheets;
+    ArrivalSheetPages(InitiativeImporter importer, Imports imports, UploadForm uploadForm, ArrivalTemplate template, FormCommands forms) {
+        this.importer = importer;
+        this.imports = imports;
+        this.uploadForm = uploadForm;
         this.template = template;
-        this.drafts = drafts;
         this.forms = forms;
     }
 
@@ -55,36 +60,42 @@ class ArrivalSheetPages {
 
     @PostMapping("/initiatives/brought-in/file")
     @NotACommand(NotACommand.Reason.UPLOAD)
-    String read(
-            @RequestParam List<MultipartFile> file,
-            Model model,
-            RedirectAttributes flash,
-            HttpServletResponse response) {
-        ReadSheets read;
-        try {
-            read = sheets.read(brought(file));
-        } catch (BadInput | WrongFileType | TooLarge refused) {
-            response.setStatus(refused.status().value());
-            model.addAttribute("refused", refused);
-            return "creation/arrival-file";
+    String upload(@RequestParam(required = false) @Nullable List<MultipartFile> file, Model model, HttpServletResponse response) {
+        return uploadForm.submit(importer, null, () -> UploadedFile.of(file), model, response, this::blank);
+    }
+
+    @TodayOnly
+    @GetMapping("/imports/initiative/{id}")
+    String show(@PathVariable UUID id, Model model) {
+        Upload upload = imports.open(importer, id);
+        Mapping mapping = upload.mapping();
+        if (!mapping.settled()) {
+            return "redirect:" + Upload.columnsPath(id);
         }
-        if (read.faults().isEmpty()) {
-            drafts.keep(forms.form(BringInInitiativeStart.class, null), read.data());
-            flash.addFlashAttribute("unused", read.unused());
-            flash.addFlashAttribute("notice", "creation.arrival.file.shown");
-            return "redirect:/initiatives/brought-in";
-        }
-        response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
+        ReadSheets read = importer.read(mapping);
+        model.addAttribute("upload", upload);
         model.addAttribute("read", read);
-        return "creation/arrival-file";
+        model.addAttribute("summary", new MappingSummary(MappingSummary.of(mapping).sheets(), List.of()));
+        model.addAttribute("answers", read.faults().isEmpty() ? importer.values(mapping, read.data()) : List.of());
+        return "creation/arrival-preview";
+    }
+
+    @PostMapping("/imports/initiative/{id}")
+    @NotACommand(NotACommand.Reason.FORM_SUPPORT)
+    String fillForm(@PathVariable UUID id, RedirectAttributes flash) {
+        if (!importer.saveAsDraft(imports.open(importer, id))) {
+            return "redirect:" + InitiativeImporter.previewPath(id);
+        }
+        flash.addFlashAttribute("notice", "creation.arrival.file.shown");
+        return "redirect:/initiatives/brought-in";
     }
 
     /** What the files say, as answers to the form {@code bring-in-initiative}, and what is wrong with them; changes nothing. */
     @PostMapping("/api/initiatives/brought-in/file")
     @NotACommand(NotACommand.Reason.UPLOAD)
     @ResponseBody
-    ReadSheets preview(@RequestParam List<MultipartFile> file) {
-        return sheets.read(brought(file));
+    ReadSheets preview(@RequestParam List<MultipartFile> file, @ParameterObject @ModelAttribute ImportOptions options) {
+        return importer.read(imports.read(importer, null, UploadedFile.of(file), options.toAnswers()));
     }
 
     /** The workbook to fill in, with an example. */
@@ -95,20 +106,5 @@ class ArrivalSheetPages {
         response.setContentType(WORKBOOK);
         response.setHeader("Content-Disposition", "attachment; filename=\"hito.xlsx\"");
         template.write(response.getOutputStream());
-    }
-
-    private static List<Brought> brought(List<MultipartFile> files) {
-        return files.stream()
-                .filter(it -> !it.isEmpty())
-                .map(it -> {
-                    try {
-                        return new Brought(
-                                UploadDocument.safe(Objects.requireNonNullElse(it.getOriginalFilename(), "")),
-                                it.getBytes());
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                })
-                .toList();
     }
 }

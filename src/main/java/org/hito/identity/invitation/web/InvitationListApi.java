@@ -2,19 +2,21 @@ package org.hito.identity.invitation.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
-import java.io.IOException;
 import java.net.URI;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import org.hito.command.NotACommand;
-import org.hito.identity.invitation.InviteList;
 import org.hito.identity.invitation.PeopleColumn;
+import org.hito.identity.invitation.PeopleImporter;
 import org.hito.identity.invitation.PeopleList;
+import org.hito.spreadsheet.upload.ImportOptions;
+import org.hito.spreadsheet.upload.UploadedFile;
 import org.jspecify.annotations.Nullable;
+import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -27,9 +29,9 @@ import org.springframework.web.multipart.MultipartFile;
 @RequestMapping("/api/invitation-lists")
 class InvitationListApi {
 
-    private final InviteList lists;
+    private final PeopleImporter lists;
 
-    InvitationListApi(InviteList lists) {
+    InvitationListApi(PeopleImporter lists) {
         this.lists = lists;
     }
 
@@ -37,27 +39,26 @@ class InvitationListApi {
     @NotACommand(NotACommand.Reason.UPLOAD)
     @Operation(
             summary =
-                    "Reads a CSV or XLSX file and says line by line what is wrong in it; nobody is invited yet. The list that"
+                    "Reads a spreadsheet and says line by line what is wrong in it; nobody is invited yet. The list that"
                             + " one brought before is forgotten")
     ResponseEntity<PeopleList> bring(
             @RequestParam MultipartFile file,
             @Parameter(
                             description =
                                     "What each column holds, from the left, with nothing for one that is not used; without this"
-                                            + " the headings say it")
+                                            + " the headings say it. NAME, SURNAME and EMAIL may be repeated")
                     @RequestParam(required = false)
                     @Nullable
-                    List<@Nullable PeopleColumn> columns)
-            throws IOException {
-        String name = Objects.requireNonNullElse(file.getOriginalFilename(), "");
-        PeopleList read = lists.bring(name, file.getBytes(), columns);
+                    List<@Nullable PeopleColumn> columns,
+            @ParameterObject @ModelAttribute ImportOptions options) {
+        PeopleList read = lists.store(UploadedFile.of(file), options.toAnswers().withColumns(columns));
         return ResponseEntity.created(URI.create("/api/invitation-lists/" + read.id()))
                 .body(read);
     }
 
     @GetMapping("/{id}")
-    @Operation(summary = "One's own list, for a day")
+    @Operation(summary = "The caller's latest list, until it is sent or expires")
     PeopleList read(@PathVariable UUID id) {
-        return lists.read(id);
+        return lists.read(lists.open(id));
     }
 }

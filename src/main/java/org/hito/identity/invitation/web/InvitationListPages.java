@@ -1,24 +1,25 @@
 package org.hito.identity.invitation.web;
 
 import jakarta.servlet.http.HttpServletRequest;
-import java.io.IOException;
-import java.util.ArrayList;
+import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.NotACommand;
 import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.identity.invitation.InviteList;
-import org.hito.identity.invitation.PeopleColumn;
+import org.hito.identity.invitation.PeopleImporter;
 import org.hito.identity.invitation.PersonInvitations;
 import org.hito.identity.invitation.SendInvitationList;
 import org.hito.identity.invitation.SendInvitationList.InvitedOfList;
-import org.hito.platform.BadInput;
+import org.hito.spreadsheet.mapping.MappingSummary;
+import org.hito.spreadsheet.upload.Upload;
+import org.hito.spreadsheet.upload.UploadForm;
+import org.hito.spreadsheet.upload.UploadedFile;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -34,15 +35,15 @@ import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 @RequestMapping("/invitations/lists")
 class InvitationListPages {
 
-    private static final String PATH = "redirect:/invitations/lists/";
-
-    private final InviteList lists;
+    private final PeopleImporter lists;
+    private final UploadForm uploadForm;
     private final PersonInvitations invitations;
     private final People people;
     private final Commands commands;
 
-    InvitationListPages(InviteList lists, PersonInvitations invitations, People people, Commands commands) {
+    InvitationListPages(PeopleImporter lists, UploadForm uploadForm, PersonInvitations invitations, People people, Commands commands) {
         this.lists = lists;
+        this.uploadForm = uploadForm;
         this.invitations = invitations;
         this.people = people;
         this.commands = commands;
@@ -56,23 +57,18 @@ class InvitationListPages {
 
     @PostMapping
     @NotACommand(value = NotACommand.Reason.UPLOAD, api = "POST /api/invitation-lists")
-    ModelAndView bring(@RequestParam MultipartFile file) throws IOException {
-        people.require(Role.ADMINISTRATOR);
-        try {
-            String name = Objects.requireNonNullElse(file.getOriginalFilename(), "");
-            return new ModelAndView(
-                    PATH + lists.bring(name, file.getBytes(), null).id());
-        } catch (BadInput wrong) {
-            ModelAndView page = new ModelAndView("identity/invitation-list-new", "refused", wrong);
-            page.setStatus(wrong.status());
-            return page;
-        }
+    String upload(@RequestParam(required = false) @Nullable List<MultipartFile> file, Model model, HttpServletResponse response) {
+        return uploadForm.submit(lists, null, () -> UploadedFile.of(file), model, response, this::blank);
     }
 
     @GetMapping("/{id}")
     ModelAndView show(@PathVariable UUID id) {
-        return new ModelAndView("identity/invitation-list", "list", lists.read(id))
-                .addObject("choices", PeopleColumn.values())
+        Upload upload = lists.open(id);
+        if (!upload.mapping().settled()) {
+            return new ModelAndView("redirect:" + Upload.columnsPath(id));
+        }
+        return new ModelAndView("identity/invitation-list", "list", lists.read(upload))
+                .addObject("summary", new MappingSummary(MappingSummary.of(upload.mapping()).sheets(), List.of()))
                 .addObject("byMail", invitations.byMail());
     }
 
@@ -80,15 +76,6 @@ class InvitationListPages {
     @GetMapping("/{id}/send")
     String back(@PathVariable UUID id) {
         return "redirect:/invitations";
-    }
-
-    @PostMapping("/{id}/columns")
-    @NotACommand(value = NotACommand.Reason.UPLOAD, api = "POST /api/invitation-lists")
-    String tell(@PathVariable UUID id, @RequestParam(name = "column", defaultValue = "") List<String> told) {
-        List<@Nullable PeopleColumn> columns = new ArrayList<>();
-        told.forEach(it -> columns.add(it.isEmpty() ? null : PeopleColumn.valueOf(it)));
-        lists.tell(id, columns);
-        return PATH + id;
     }
 
     /** Links are shown by this answer alone. */

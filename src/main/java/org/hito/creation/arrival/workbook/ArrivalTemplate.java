@@ -1,4 +1,4 @@
-package org.hito.creation.arrival;
+package org.hito.creation.arrival.workbook;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
+import org.hito.creation.arrival.BringInInitiativeStart;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
+import org.hito.form.FormOption;
 import org.hito.workflow.task.FormCommands;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -74,13 +76,17 @@ public class ArrivalTemplate {
     private String cell(FormField field, JsonNode answer) {
         if (answer.isArray()) {
             return answer.valueStream()
-                    .map(it -> CellText.label(field, it.asString("")))
+                    .map(it -> label(field, it.asString("")))
                     .collect(Collectors.joining("; "));
         }
         if (field.type() == FieldType.CHECKBOX) {
             return answer.asBoolean(false) ? text("creation.arrival.sheet.yes") : "";
         }
-        return CellText.label(field, answer.asString(""));
+        return label(field, answer.asString(""));
+    }
+
+    private static String label(FormField field, String value) {
+        return field.options().stream().filter(it -> it.value().equals(value)).findFirst().map(FormOption::label).orElse(value);
     }
 
     /** What can be chosen in each column. */

@@ -1,4 +1,4 @@
-package org.hito.creation.arrival;
+package org.hito.creation.arrival.workbook;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.hito.form.FormField;
+import java.util.stream.Collectors;
 import org.hito.initiative.Phase;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.core.io.ClassPathResource;
@@ -69,12 +69,14 @@ class ArrivalExample {
     }
 
     /** Whether a row stands in the example, word for word. */
-    boolean untouched(SheetPart part, Map<String, List<String>> row) {
-        return told.path(part.list()).valueStream().anyMatch(it -> part.fields().stream()
-                .allMatch(field -> same(it.path(field.key()), field, row.getOrDefault(field.key(), List.of()))));
+    boolean untouched(SheetPart part, List<CellAnswer> row) {
+        Map<String, List<String>> answers = row.stream()
+                .filter(CellAnswer::filled)
+                .collect(Collectors.toMap(it -> it.source().field().key(), CellAnswer::values));
+        return told.path(part.list()).valueStream().anyMatch(it -> answers.equals(parameters(it)));
     }
 
-    private static boolean same(JsonNode told, FormField field, List<String> read) {
-        return read.isEmpty() ? told.isMissingNode() : read.equals(CellText.read(field, told.asString("")));
+    private static Map<String, List<String>> parameters(JsonNode row) {
+        return row.propertyStream().collect(Collectors.toMap(Map.Entry::getKey, it -> List.of(it.getValue().asString(""))));
     }
 }

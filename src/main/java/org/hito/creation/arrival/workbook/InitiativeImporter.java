@@ -1,0 +1,114 @@
+package org.hito.creation.arrival.workbook;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import org.hito.creation.arrival.BringInInitiativeStart;
+import org.hito.creation.arrival.KnownNames;
+import org.hito.form.FormDocuments;
+import org.hito.form.FormSchema;
+import org.hito.form.FormValue;
+import org.hito.form.FormValues;
+import org.hito.platform.BadInput;
+import org.hito.spreadsheet.mapping.ImportSchema;
+import org.hito.spreadsheet.mapping.Mapping;
+import org.hito.spreadsheet.upload.ImportProgress;
+import org.hito.spreadsheet.upload.Importer;
+import org.hito.spreadsheet.upload.Upload;
+import org.hito.spreadsheet.upload.UploadStore;
+import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.FormTextSource;
+import org.hito.workflow.task.StartDrafts;
+import org.hito.workflow.task.TaskForms;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads an existing initiative from a workbook, or from one file for each sheet. The result fills in the form and records nothing. */
+@Component
+public class InitiativeImporter implements Importer {
+
+    private final BringInInitiativeStart start;
+    private final KnownNames known;
+    private final ArrivalExample example;
+    private final FormCommands forms;
+    private final FormTextSource formTexts;
+    private final StartDrafts drafts;
+    private final UploadStore uploads;
+    private final MessageSource texts;
+
+    InitiativeImporter(BringInInitiativeStart start, KnownNames known, ArrivalExample example, FormCommands forms, FormTextSource formTexts, StartDrafts drafts, UploadStore uploads, MessageSource texts) {
+        this.start = start;
+        this.known = known;
+        this.example = example;
+        this.forms = forms;
+        this.formTexts = formTexts;
+        this.drafts = drafts;
+        this.uploads = uploads;
+        this.texts = texts;
+    }
+
+    @Override
+    public String name() {
+        return "initiative";
+    }
+
+    @Override
+    public ImportSchema authorisedSchema(@Nullable UUID scope) {
+        TaskForms.Handed form = forms.form(BringInInitiativeStart.class, null);
+        FormSchema spanish = form.form().schema();
+        FormSchema english = spanish.localised(formTexts.of(form.form(), Locale.ENGLISH));
+        return new InitiativeSchema(form, new FormVocabulary(List.of(spanish, english), texts), texts);
+    }
+
+    @Override
+    public String uploadPath(@Nullable UUID scope) {
+        return "/initiatives/brought-in/file";
+    }
+
+    @Override
+    public String preview(Upload upload, ImportProgress.Task progress) {
+        return previewPath(upload.id());
+    }
+
+    public static String previewPath(UUID upload) {
+        return "/imports/initiative/" + upload;
+    }
+
+    public ReadSheets read(Mapping mapping) {
+        if (mapping.sheets().isEmpty()) {
+            throw new BadInput("problem.arrival-sheet-unknown");
+        }
+        InitiativeSchema schema = schema(mapping);
+        WorkbookReport report = new WorkbookReport(mapping, schema, texts);
+        WorkbookAnswers answers = new WorkbookAnswers(mapping.sheets(), schema, example, report);
+        ObjectNode data = answers.read();
+        answers.locate(start.errors(schema.form(), data), texts);
+        known.otherNames(data).forEach(it -> report.warn("TAX_ID_OF_OTHER_NAME", it));
+        return report.result(data);
+    }
+
+    /** Valid answers as the preview shows them. */
+    public List<FormValue> values(Mapping mapping, ObjectNode data) {
+        return FormValues.of(schema(mapping).form().schema(), data, FormDocuments.NONE, texts, LocaleContextHolder.getLocale());
+    }
+
+    /** Replaces the upload with a draft of the form. Returns false, and changes nothing, if it has errors or open questions. */
+    @Transactional
+    public boolean saveAsDraft(Upload upload) {
+        ReadSheets read = read(upload.mapping());
+        if (!upload.mapping().settled() || !read.faults().isEmpty()) {
+            return false;
+        }
+        drafts.keep(schema(upload.mapping()).form(), read.data());
+        uploads.delete(upload.id());
+        return true;
+    }
+
+    private static InitiativeSchema schema(Mapping mapping) {
+        return (InitiativeSchema) mapping.schema();
+    }
+}
