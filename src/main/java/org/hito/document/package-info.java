@@ -2,8 +2,7 @@
  * Stores uploaded evidence files and checks who may read them.
  */
 @ApplicationModule(
-        allowedDependencies = {"audit", "audit :: *", "command", "identity", "identity :: *", "initiative", "platform",
-            "spreadsheet :: *"})
+        allowedDependencies = {"audit", "audit :: *", "command", "identity", "identity :: *", "initiative", "platform"})
 @Tables(owned = {"document"})
 @NullMarked
 package org.hito.document;

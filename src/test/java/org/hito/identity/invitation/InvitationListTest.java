@@ -3,21 +3,29 @@ package org.hito.identity.invitation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.hasItem;
 import static org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors.csrf;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.content;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.redirectedUrl;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import com.jayway.jsonpath.JsonPath;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
+import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.ResultActions;
@@ -63,7 +71,7 @@ class InvitationListTest {
                 .andExpect(content()
                         .string(allOf(
                                 containsString("Crear 2 enlaces"),
-                                containsString("La línea 8, «Total: 5», es un total"))));
+                                containsString("«Total: 5»"))));
 
         String links = mvc.perform(
                         post("/invitations/lists/" + id + "/send").with(csrf()).with(as.visitor("admin")))
@@ -88,12 +96,14 @@ class InvitationListTest {
                 .getContentAsString(StandardCharsets.UTF_8);
         String id = JsonPath.read(read, "$.id");
         mvc.perform(get("/invitations/lists/" + id).with(as.visitor("admin")))
+                .andExpect(redirectedUrl("/imports/columns/" + id));
+        mvc.perform(get("/imports/columns/" + id).with(as.visitor("admin")))
                 .andExpect(content().string(containsString("No se identificó la columna de los nombres")));
 
-        mvc.perform(post("/invitations/lists/" + id + "/columns")
+        mvc.perform(post("/imports/columns/" + id)
                         .with(csrf())
                         .with(as.visitor("admin"))
-                        .param("column", "NAME", ""))
+                        .param("column.A", "NAME"))
                 .andExpect(status().isFound());
         mvc.perform(get("/api/invitation-lists/" + id).with(as.person("admin")))
                 .andExpect(jsonPath("$.ready[0].displayName").value("Ofelia Rúa"));
@@ -101,9 +111,85 @@ class InvitationListTest {
                 .andExpect(status().isForbidden());
     }
 
+    @Test
+    void aSecondSheetIsNamedAndCanBeChosen() throws Exception {
+        sample("second-sheet-people.xlsx", "")
+                .andExpect(jsonPath("$.ready.length()").value(1))
+                .andExpect(jsonPath("$.warnings[?(@.code == 'SHEET')].text").value(hasItem(containsString("Equipo"))));
+        sample("second-sheet-people.xlsx", "?sheet=Equipo").andExpect(jsonPath("$.ready[1].displayName").value("Olga Zuleta Mar"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"hidden-row.xlsx,HIDDEN_ROW", "google-contacts.csv,FURTHER_ADDRESSES", "google-contacts.csv,UNUSED_COLUMN"})
+    void namesWhatIsHiddenOrUnused(String file, String code) throws Exception {
+        sample(file, "").andExpect(jsonPath("$.warnings[*].code").value(hasItem(code)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"excel-97.xls", "html-saved-as.xls", "libreoffice.ods", "strict-ooxml.xlsx", "line-break-in-name.xlsx"})
+    void readsEveryFormat(String file) throws Exception {
+        sample(file, "?columns=NAME").andExpect(jsonPath("$.ready").isNotEmpty()).andExpect(jsonPath("$.wrong").isEmpty());
+    }
+
+    @Test
+    void aCallerMayAssignFourNameColumns() throws Exception {
+        sample("four-name-columns.csv", "?columns=NAME,NAME,SURNAME,SURNAME,EMAIL")
+                .andExpect(jsonPath("$.ready[0].displayName").value("Inés María Quiroga Peña"));
+        sample("four-name-columns.csv", "?columns=NAME,ROLES,ROLES").andExpect(status().isBadRequest());
+    }
+
+    @Test
+    void equalProblemsAreCountedAndARejectionKeepsTheList() throws Exception {
+        String list = brought("Nombre;Rol\n" + "Nadia Sinrol;Tesorera\n".repeat(824))
+                .andExpect(jsonPath("$.problems.length()").value(1))
+                .andExpect(jsonPath("$.problems[0].count").value(824))
+                .andReturn().getResponse().getHeader("Location");
+
+        sample("unclosed-quote-actors.csv", "").andExpect(status().isBadRequest());
+        mvc.perform(post(list + "/send").with(as.person("admin"))).andExpect(status().isConflict());
+
+        assertThat(Answer.of(mvc, 200, get(list.replace("/api/invitation-lists", "/invitations/lists")).with(as.visitor("admin"))))
+                .containsOnlyOnce("«Tesorera» no es un rol");
+    }
+
+    @Test
+    void equalMailboxNamesGetNumberedUsernames() throws Exception {
+        String box = "info" + UUID.randomUUID();
+        String list = brought("Nombre;Correo\nUno Buzón;%1$s@a.example\nDos Buzón;%1$s@b.example\nTres Buzón;%1$s@c.example".formatted(box))
+                .andReturn().getResponse().getHeader("Location");
+
+        mvc.perform(post(list + "/send").with(as.person("admin")))
+                .andExpect(jsonPath("$..username").value(org.hamcrest.Matchers.contains(box, box + 2, box + 3)));
+    }
+
+    @Test
+    void aListStoredByAnEarlierVersionStillOpens(@Autowired JdbcTemplate jdbc) throws Exception {
+        UUID id = UUID.randomUUID();
+        jdbc.execute("""
+                CREATE TEMPORARY TABLE invitation_list AS
+                SELECT '%s'::uuid AS id, id AS brought_by, 'lista.xlsx' AS file_name, now() AS at,
+                  ARRAY['Cargo', 'Quién'] AS header, ARRAY['', 'NAME'] AS columns,
+                  '[{"number":4,"cells":["a;\\"b","Úrsula Vélez"]}]' AS lines
+                FROM person WHERE username = 'admin';
+                """.formatted(id)
+                + new ClassPathResource("db/migration/V1330__identity_lists_as_uploads.sql").getContentAsString(StandardCharsets.UTF_8));
+
+        mvc.perform(get("/api/invitation-lists/" + id).with(as.person("admin")))
+                .andExpect(jsonPath("$.ready[0].displayName").value("Úrsula Vélez"))
+                .andExpect(jsonPath("$.ready[0].line").value(4));
+    }
+
+    private ResultActions sample(String file, String query) throws Exception {
+        return upload(file, new ClassPathResource("spreadsheets/" + file).getContentAsByteArray(), query);
+    }
+
     private ResultActions brought(String csv) throws Exception {
-        return mvc.perform(multipart("/api/invitation-lists")
-                .file(new MockMultipartFile("file", "personas.csv", "text/csv", csv.getBytes(StandardCharsets.UTF_8)))
+        return upload("personas.csv", csv.getBytes(StandardCharsets.UTF_8), "");
+    }
+
+    private ResultActions upload(String name, byte[] content, String query) throws Exception {
+        return mvc.perform(multipart("/api/invitation-lists" + query)
+                .file(new MockMultipartFile("file", name, null, content))
                 .with(as.person("admin")));
     }
 }
