@@ -10,23 +10,30 @@ import java.util.stream.Stream;
  * One error message with all the rows that have it.
  *
  * @param place the column, after its sheet if there are several; may be empty
+ * @param message that of the first occurrence
  * @param count how often the error occurs
  * @param examples the first few different cells or row names
  */
 public record ProblemGroup(String place, String message, int count, List<Integer> rows, List<String> examples) {
 
-    private static final int MAX_EXAMPLES = 3;
+    private static final int MAX_EXAMPLES = 10;
 
     /**
      * @param row 0 if the error is not in a row
      * @param example the cell or the name of the row; may be empty
      */
-    public record Occurrence(int row, String place, String message, String example) {}
+    public record Occurrence(int row, String place, String message, String example) {
+
+        /** Messages that differ only in the cell that they quote are of one kind. */
+        private List<String> kind() {
+            return List.of(place, message.replace("«" + example + "»", "").replace("“" + example + "”", ""));
+        }
+    }
 
     /** Groups equal messages about the same place, the most frequent first. */
     public static List<ProblemGroup> of(Stream<Occurrence> occurrences) {
         return occurrences
-                .collect(Collectors.groupingBy(it -> List.of(it.place(), it.message()), LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(Occurrence::kind, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .map(same -> new ProblemGroup(

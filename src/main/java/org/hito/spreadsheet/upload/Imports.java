@@ -11,7 +11,9 @@ import org.hito.platform.BadInput;
 import org.hito.platform.TooLarge;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.ImportField;
 import org.hito.spreadsheet.mapping.ImportSchema;
+import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -67,13 +69,20 @@ public class Imports {
             Optional<Answers> remembered = layouts.find(importer, proposed);
             Mapping mapping = remembered.map(proposed::with).orElse(proposed);
             boolean understood = mapping.settled()
-                    && (remembered.isPresent() || mapping.sheets().stream().allMatch(it -> it.unusedColumns().isEmpty()));
+                    && (remembered.isPresent() ? sameNumberColumns(proposed.sheet(), mapping.sheet()) : mapping.sheets().stream().allMatch(it -> it.unusedColumns().isEmpty()));
             Upload upload = new Upload(UUID.randomUUID(), scope, files, mapping);
             return inTransaction(() -> {
                 store.add(importer, upload);
                 return understood ? importer.preview(upload, task) : Upload.columnsPath(upload.id());
             });
         }
+    }
+
+    /** Files with the headings "Date" and "Value" may hold different series, so a remembered number column is shown again. */
+    private static boolean sameNumberColumns(MappedSheet proposed, MappedSheet remembered) {
+        return proposed.target().fields().stream()
+                .filter(it -> it.type() == ImportField.Type.NUMBER)
+                .allMatch(it -> proposed.columns(it.key()).equals(remembered.columns(it.key())));
     }
 
     /** Parses one of the current user's uploads again, with the answers of its latest preview. */

@@ -106,11 +106,11 @@ class MappingTest {
     @Test
     void showsARepeatedProblemOnceWithItsRows() {
         List<ProblemGroup> groups = ProblemGroup.of(IntStream.rangeClosed(2, 826)
-                .mapToObj(row -> new ProblemGroup.Occurrence(row, "NIT", row == 3 ? "missing" : "invalid", "")));
+                .mapToObj(row -> new ProblemGroup.Occurrence(row, "NIT", row == 3 ? "missing" : "«x" + row + "» invalid", "x" + row)));
 
         assertThat(groups)
                 .extracting(it -> it.count() + " " + it.message() + ": " + it.rowRanges())
-                .containsExactly("824 invalid: 2, 4–826", "1 missing: 3");
+                .containsExactly("824 «x2» invalid: 2, 4–826", "1 missing: 3");
     }
 
     @Test

@@ -86,7 +86,9 @@ class ImportsTest {
         assertThat(open(first).mapping().settled()).isTrue();
         assertThat(asOwner(() -> store.summary(first)).orElseThrow().remarks()).extracting(Remark::code).containsExactly("UNUSED_COLUMN");
 
-        assertThat(upload("Item;Cost\nb;7")).startsWith(PREVIEW);
+        String sameHeadings = upload("Item;Cost\nb;7");
+        assertThat(sameHeadings).isEqualTo(Upload.columnsPath(id(sameHeadings)));
+        assertThat(open(id(sameHeadings)).mapping().sheet().columns("price")).containsExactly(1);
         String ambiguous = upload("item;cost\nb;2.500");
         assertThat(ambiguous).isEqualTo(Upload.columnsPath(id(ambiguous)));
         assertThat(open(id(ambiguous)).mapping().openQuestions()).extracting(Question::key).containsExactly("decimal.B");
