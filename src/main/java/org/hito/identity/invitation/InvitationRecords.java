@@ -1,6 +1,7 @@
 package org.hito.identity.invitation;
 
 import java.util.List;
+import org.hito.audit.record.Aspect;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
@@ -12,6 +13,8 @@ class InvitationRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("invitation-list", "invitation")
-                .events("identity.invitation-withdrawn", "identity.person-invited"));
+                .events("identity.invitation-withdrawn", "identity.person-invited")
+                .address("/invitation-lists/{id}")
+                .with(new Aspect.Title("SELECT upload AS id, name FROM spreadsheet_upload_file WHERE upload = ANY (:ids)")));
     }
 }

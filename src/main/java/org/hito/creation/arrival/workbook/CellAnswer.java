@@ -26,6 +26,7 @@ record CellAnswer(FieldCell source, List<String> values, @Nullable String error,
     /** How an answer differs from its cell. These are the codes of the warnings. */
     enum Note {
         ROUNDED,
+        MERGED_NUMBER,
         PERIOD_START,
         PERIOD_END,
         FIRST_CHAIN_LINK,
@@ -72,9 +73,11 @@ record CellAnswer(FieldCell source, List<String> values, @Nullable String error,
         Reading<BigDecimal> reading = source.numbers().get().read(source.cell(), unit);
         BigDecimal number = reading.value();
         // The text is not passed on, because the form would read it by another convention than its column's.
-        return number == null
-                ? empty(source, reading.error())
-                : value(source, number.toPlainString(), reading.rounded() ? Note.ROUNDED : null);
+        if (number == null) {
+            return empty(source, reading.error());
+        }
+        Note rounded = reading.rounded() ? Note.ROUNDED : null;
+        return value(source, number.toPlainString(), source.cell().copy() ? Note.MERGED_NUMBER : rounded);
     }
 
     /** The currency that the row chooses for an amount, or else the field's own currency or unit. */

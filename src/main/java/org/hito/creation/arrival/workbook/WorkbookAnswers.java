@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.form.FieldError;
 import org.hito.form.FormBody;
@@ -29,6 +30,7 @@ final class WorkbookAnswers {
 
     private static final String PHASE = "phase";
     private static final String UNUSED_ROW = "UNUSED_ROW";
+    private static final Pattern TOTAL = Pattern.compile("(?i)((sub|grand? )?total(e?s)?|suma?) ");
 
     /** @param index of the record in its list */
     private record Origin(SheetPart part, int index, String sheet, int row, @Nullable CellAnswer answer) {}
@@ -79,6 +81,8 @@ final class WorkbookAnswers {
                 // The form drops such a row, which would shift the rows of its errors.
                 report.skip(UNUSED_ROW, name, line);
                 answers.forEach(it -> reportError(name, it));
+            } else if (part.isList() && isTotal(line, cells)) {
+                report.skip("TOTAL", name, line);
             } else if (!wholeExample && example.untouched(part, answers)) {
                 report.skip("EXAMPLE_ROW", name, line);
             } else if (index == limit) {
@@ -89,6 +93,12 @@ final class WorkbookAnswers {
                 add(part, index++, name, answers);
             }
         }
+    }
+
+    /** The reader keeps "Total aportes", which could be a firm. A real row, however, has something in its choice columns. */
+    private static boolean isTotal(Sheet.Line line, List<FieldCell> cells) {
+        return TOTAL.matcher(line.words()).lookingAt()
+                && cells.stream().noneMatch(it -> it.field().type().isChoice() && !it.cell().blank() && !it.text().equals(line.words()));
     }
 
     private void add(SheetPart part, int index, String sheet, List<CellAnswer> answers) {

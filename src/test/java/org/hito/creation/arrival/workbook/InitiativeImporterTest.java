@@ -7,10 +7,13 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
+import org.dhatim.fastexcel.Workbook;
+import org.dhatim.fastexcel.Worksheet;
 import org.hito.platform.TaxId;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.testing.Answer;
@@ -153,6 +156,25 @@ class InitiativeImporterTest {
         assertThat(column(read(cash, sample("date-system-1904-measurements.xlsx")), "cash", "until")).containsExactly("2026-09-30", "2026-10-31");
         assertThat(column(read(cash, sample("strict-ooxml.xlsx")), "cash", "amount")).isNotEmpty().doesNotContain("");
         assertThat(faultRows(read(cash, sample("percent-formats.xlsx")), "Valor")).containsExactly(2, 3, 4);
+    }
+
+    @Test
+    void anAmountMergedOverTwoRowsIsPointedOut() throws Exception {
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        try (Workbook workbook = new Workbook(content, "Hito", "1.0")) {
+            Worksheet sheet = workbook.newWorksheet("Aportes");
+            sheet.value(0, 0, "Quién aporta");
+            sheet.value(0, 1, "Monto");
+            sheet.value(1, 0, "Una");
+            sheet.value(1, 1, 500);
+            sheet.value(2, 0, "Otra");
+            sheet.range(1, 1, 2, 1).merge();
+        }
+
+        JsonNode read = read("", file("aportes.xlsx", content.toByteArray()));
+
+        assertThat(column(read, "cash", "amount")).containsExactly("500", "500");
+        assertThat(codes(read)).containsExactly("MERGED_NUMBER");
     }
 
     @Test
