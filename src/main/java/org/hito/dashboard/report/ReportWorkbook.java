@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
+import org.hito.platform.web.XlsxText;
 import org.springframework.stereotype.Component;
 
 /** The report as a workbook, with one sheet per section. Dates and numbers keep their type, and text never becomes a formula. */
@@ -84,7 +85,7 @@ public class ReportWorkbook {
         } else if (value instanceof Number number) {
             sheet.value(row, column, number);
         } else if (!value.equals(ReportRows.BLANK)) {
-            sheet.inlineString(row, column, text.format(value));
+            sheet.inlineString(row, column, XlsxText.escape(text.format(value)));
         }
     }
 

@@ -12,6 +12,7 @@ import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.hito.form.FieldError;
 import org.hito.platform.StateMoved;
+import org.hito.platform.web.XlsxText;
 import org.hito.spreadsheet.table.Sheet;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
@@ -74,7 +75,7 @@ public class FileToMend {
     private static void row(Worksheet page, int row, List<String> cells) {
         for (int i = 0; i < cells.size(); i++) {
             if (!cells.get(i).isBlank()) {
-                page.inlineString(row, i, cells.get(i).strip());
+                page.inlineString(row, i, XlsxText.escape(cells.get(i).strip()));
             }
         }
     }

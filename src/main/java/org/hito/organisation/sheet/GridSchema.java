@@ -3,7 +3,6 @@ package org.hito.organisation.sheet;
 import java.util.List;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
-import org.hito.organisation.register.ActorKind;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ImportField;
 import org.hito.spreadsheet.mapping.ImportSchema;
@@ -47,7 +46,7 @@ final class GridSchema implements ImportSchema {
     @Override
     public int knownHeadings(List<String> row) {
         int known = Math.max(target.headings().count(row), words.columns().count(row));
-        boolean kindOnly = known == 1 && row.stream().skip(1).map(words::kind).anyMatch(ActorKind.FIRM.name()::equals);
+        boolean kindOnly = known == 1 && target.headings().find(row.get(0)) == null && row.stream().anyMatch(words::isKind);
         return kindOnly ? 0 : known;
     }
 

@@ -2,6 +2,7 @@ package org.hito.organisation.sheet;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.organisation.register.ActorKind;
 import org.hito.spreadsheet.mapping.Answers;
@@ -46,7 +47,19 @@ class OrganisationSchema implements ImportSchema {
 
     @Override
     public Sheet sheet(Workbook workbook, @Nullable String name, @Nullable Integer headingRow) {
-        return ImportSchema.super.sheet(workbook, name, headingRow).withoutNotes(it -> words.is(it, SheetWords.Hint.ERRORS));
+        Sheet sheet = workbook.sheet(this::knownHeadings, name, headingRow);
+        if (startsAtDataRow(sheet)) {
+            sheet = workbook.sheet(row -> 0, sheet.name(), headingRow);
+        }
+        return sheet.withoutNotes(it -> words.is(it, SheetWords.Hint.ERRORS));
+    }
+
+    /** "Empresa" is both a heading and a kind of actor. Above other kinds it is data, and the real headings are unknown. */
+    private boolean startsAtDataRow(Sheet sheet) {
+        return knownHeadings(sheet.header()) == 1
+                && !sheet.lines().isEmpty()
+                && IntStream.range(0, sheet.header().size())
+                        .anyMatch(it -> words.isKind(sheet.header().get(it)) && words.isKind(sheet.lines().get(0).cell(it)));
     }
 
     @Override

@@ -20,6 +20,7 @@ import org.hito.organisation.register.RegisterFilter;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.web.Csv;
+import org.hito.platform.web.XlsxText;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
@@ -110,7 +111,7 @@ public class RegisterExport {
     private static void line(Worksheet sheet, int[] row, List<String> cells) {
         for (int i = 0; i < cells.size(); i++) {
             if (!cells.get(i).isEmpty()) {
-                sheet.inlineString(row[0], i, cells.get(i));
+                sheet.inlineString(row[0], i, XlsxText.escape(cells.get(i)));
             }
         }
         row[0]++;

@@ -61,6 +61,10 @@ class SheetWords {
         return columns;
     }
 
+    boolean isKind(String written) {
+        return kinds.find(written) != null;
+    }
+
     boolean is(String heading, Hint hint) {
         return hints.find(heading) == hint;
     }

@@ -24,7 +24,7 @@ public record SkippedPart(Kind kind, int line, String words, String reason) {
         Optional<Kind> kind = switch (part.kind()) {
             case TITLE, REPEATED_HEADING -> Optional.of(Kind.TITLE);
             case TOTAL, FOOTNOTE -> Optional.of(Kind.TOTAL);
-            case SHEET, HIDDEN_SHEET -> Optional.of(Kind.SHEET);
+            case SHEET, OTHER_TABLE, HIDDEN_SHEET -> Optional.of(Kind.SHEET);
             default -> Optional.empty();
         };
         return kind.map(it -> new SkippedPart(it, part.line(), part.words(), part.kind().name()));

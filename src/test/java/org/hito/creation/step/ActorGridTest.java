@@ -164,7 +164,7 @@ class ActorGridTest {
         assertThat(Answer.of(mvc, 200, row("import:actors", firm, "", "", "").param("_pasted.actors", many)))
                 .contains("hasta 200 filas", many, firm)
                 .doesNotContain("actors[1]");
-        assertThat(Answer.of(mvc, 200, row("import:actors", firm, "", "", "").file(file("roto.xlsx", "texto"))))
+        assertThat(Answer.of(mvc, 200, row("import:actors", firm, "", "", "").file(file("roto.xlsx", "PK\3\4texto"))))
                 .contains("hf-grid-report hf-error", "roto.xlsx", firm);
         assertThat(Answer.of(mvc, 200, press("import:actors"))).contains("elija un archivo con datos");
     }

@@ -182,6 +182,13 @@ class FilesAsSavedTest {
         assertThat(check(text, ActorKind.ACADEMIA).facts().kind()).isEqualTo(ActorKind.ACADEMIA);
     }
 
+    @Test
+    void a_kind_of_actor_is_not_taken_for_a_heading() {
+        Sheet sheet = map("Afiliado;Categoría\nAlfarería;Empresa\nTelares;Empresa\n", null).sheet().sheet();
+
+        assertThat(sheet.header()).containsExactly("Afiliado", "Categoría");
+    }
+
     private ImportLine check(String text, ActorKind kind) {
         Columns columns = Columns.of(map(text, kind).sheet());
         return new LineCheck(forms.latest("register-actor").schema(), columns, words, json)
