@@ -32,6 +32,8 @@ public class SheetReader {
     private static final Map<String, String> REASONS = Map.of(OfficePackage.MACROS, MACROS, OfficePackage.LOCKED, LOCKED);
     private static final Pattern MARKUP = Pattern.compile("\\s*+<([?!]|[a-zA-Z][a-zA-Z0-9]*+[\\s>])");
     private static final Pattern NOT_A_TABLE = Pattern.compile("MIME-Version:|\\s*+\\[?\\s*+\\{\\s*+\"");
+    private static final Pattern WORKBOOK_NAME = Pattern.compile("(?i)\\.(xlsx?|ods)$");
+    private static final Pattern TABLE_SYNTAX = Pattern.compile("[<\\r\\n]");
     private static final Pattern BINARY = Pattern.compile("\\x00|^[\\x01-\\x08]");
 
     /** The first visible sheet. Its layout alone decides where the headings are. */
@@ -75,7 +77,8 @@ public class SheetReader {
     }
 
     private static void readText(String name, String text, WorkbookBuilder book) throws ParseException {
-        if (BINARY.matcher(text).find()) {
+        boolean strayText = WORKBOOK_NAME.matcher(name).find() && !TABLE_SYNTAX.matcher(text.strip()).find();
+        if (strayText || BINARY.matcher(text).find()) {
             throw book.rejected(BROKEN);
         }
         if (NOT_A_TABLE.matcher(text).lookingAt()) {

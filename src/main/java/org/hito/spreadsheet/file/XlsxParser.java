@@ -21,7 +21,9 @@ import org.springframework.util.StringUtils;
 final class XlsxParser {
 
     private static final Pattern ADDRESS = Pattern.compile("([A-Z]{1,3})[0-9]{1,7}");
-    private static final Pattern ESCAPE = Pattern.compile("_x(00\\p{XDigit}{2})_");
+
+    /** An escaped character. Halves of surrogate pairs stay escaped, because the database rejects a lone one. */
+    private static final Pattern ESCAPE = Pattern.compile("_x((?![dD][89a-fA-F])\\p{XDigit}{4})_");
 
     private final ZipFile zip;
     private final WorkbookBuilder book;

@@ -10,6 +10,7 @@ final class NonDataRows {
     private static final Pattern TOTAL = Pattern.compile("(?i)\\P{L}*+((sub ?|gran |grand )?total(es|s)?|suma?|promedio|average)"
             + "( (de )?(general|empresas|actores|organizaciones|registros|personas|invitados|funcionarios"
             + "|firms|organisations|records|people|persons))?\\P{L}*+");
+    private static final Pattern IDENTIFIER = Pattern.compile("@|\\d{3}[.,]?\\d{3}-\\d$");
     private static final Pattern WORDS = Pattern.compile("\\p{L}\\D*+");
     private static final Pattern LABELLED_NOTE = Pattern.compile("(?iu)\\P{L}{0,4}(fuentes?|notas?|sources?|notes?|observaci[oó]n(es)?"
             + "|elabor[oó]|revis[oó]|aprob[oó]|elaboraci[oó]n|c[aá]lculos|convenciones|(elaborado|revisado|aprobado) por"
@@ -23,11 +24,14 @@ final class NonDataRows {
 
     private NonDataRows() {}
 
-    /** A firm may be called Total, but then its row has more words. */
+    /** A firm may be called Total. Its row has a tax id, an address or words, while a total has numbers and perhaps their unit. */
     static boolean isTotal(Line row) {
-        return TOTAL.matcher(row.words()).matches()
-                && row.typedCells().noneMatch(it -> it.text().contains("@"))
-                && row.typedCells().filter(it -> !it.copy() && WORDS.matcher(it.text()).matches()).count() <= 2;
+        if (!TOTAL.matcher(row.words()).matches()) {
+            return false;
+        }
+        List<String> others = row.typedCells().skip(row.firstColumn() + 1L).filter(it -> !it.blank() && !it.copy()).map(Cell::text).toList();
+        long words = others.stream().filter(WORDS.asMatchPredicate()).count();
+        return others.stream().noneMatch(IDENTIFIER.asPredicate()) && (words == 0 || words == 1 && others.size() > 1);
     }
 
     /** A note or a subtitle anywhere in the table: one text that is labelled as a note or merged across all columns. */

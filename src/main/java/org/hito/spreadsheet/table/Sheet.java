@@ -143,11 +143,6 @@ public record Sheet(String name, List<String> header, List<Line> headingRows, Li
             return cell(firstColumn());
         }
 
-        /** The first text without its digits. */
-        public String label() {
-            return words().replaceAll("\\d", " ");
-        }
-
         @Override
         public boolean equals(@Nullable Object other) {
             return other instanceof Line line
@@ -166,11 +161,6 @@ public record Sheet(String name, List<String> header, List<Line> headingRows, Li
         public String toString() {
             return number + ": " + cells();
         }
-    }
-
-    /** Finds the table in rows that come from no file. */
-    public static Sheet of(List<Line> rows, ToIntFunction<List<String>> known) {
-        return of(new Grid("", false, rows, List.of(), List.of()), known, null);
     }
 
     /** Finds the table in one sheet. {@link Workbook#sheet} describes the parameters. */
@@ -202,12 +192,6 @@ public record Sheet(String name, List<String> header, List<Line> headingRows, Li
         if (lines.isEmpty()) {
             throw new BadInput("problem.sheet-no-lines");
         }
-    }
-
-    /** This sheet with the matching lines left out as totals. */
-    public Sheet withoutSums(Predicate<Line> sum) {
-        return new Sheet(name, header, headingRows, lines.stream().filter(sum.negate()).toList(), left)
-                .with(lines.stream().filter(sum).map(it -> LeftOut.line(LeftOut.Kind.TOTAL, it)).toList());
     }
 
     /** This sheet without its last column, if the heading of that column matches. */

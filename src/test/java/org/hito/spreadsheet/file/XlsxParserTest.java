@@ -97,6 +97,8 @@ class XlsxParserTest {
 
         assertThat(bomb.length).isLessThan(1 << 20);
         assertTooLarge(bomb, "problem.file-unpacked", 64);
+        assertThatThrownBy(() -> read("Nombre;Tipo".getBytes(StandardCharsets.UTF_8)))
+                .isInstanceOf(WrongFileType.class);
         assertThatThrownBy(() -> new SheetReader().open("hoja.xls", new byte[] {1}))
                 .isInstanceOf(WrongFileType.class);
     }

@@ -64,7 +64,7 @@ class TableFinderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Fuente Clara", "~Notas y Acordes", "Total Gas;Urrao", "Suma;Urrao;Empresa", "Nota: nuevas~Mieles", "~Asociación de productores de panela del norte S.A.S."})
+    @ValueSource(strings = {"Fuente Clara", "~Notas y Acordes", "Total Gas;Urrao", "Suma;901.777.001-0;Empresa", "Total 360;;Empresa", "Nota: nuevas~Mieles", "~Asociación de productores de panela del norte S.A.S."})
     void keeps_a_real_last_row(String end) {
         assertThat(read("Nombre;Municipio~A;Urrao~" + end, null).lines()).hasSize(2);
     }
