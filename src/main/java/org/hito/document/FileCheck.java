@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.apache.tika.Tika;
 import org.hito.platform.BadInput;
 import org.hito.platform.Sha256;
+import org.hito.platform.file.FileNames;
 import org.hito.platform.file.OfficePackage;
 import org.hito.platform.file.OldOffice;
 import org.hito.platform.file.TextLetters;
@@ -57,9 +58,9 @@ public class FileCheck {
             if (size == 0) {
                 throw new BadInput("problem.file-empty");
             }
-            String name = UploadDocument.safe(fileName);
+            String name = FileNames.safe(fileName);
             FileType type = check(name, content);
-            return new CheckedFile(UploadDocument.safe(type.withExtension(name)), type.mediaType, size, HexFormat.of().formatHex(digest.digest()), content);
+            return new CheckedFile(FileNames.safe(type.withExtension(name)), type.mediaType, size, HexFormat.of().formatHex(digest.digest()), content);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

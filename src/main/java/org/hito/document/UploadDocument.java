@@ -126,8 +126,4 @@ public class UploadDocument {
                         Timestamp.from(document.uploadedAt()))
                 .update();
     }
-
-    public static String safe(String fileName) {
-        return org.hito.platform.file.FileNames.safe(fileName);
-    }
 }

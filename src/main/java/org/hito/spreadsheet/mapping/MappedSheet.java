@@ -196,7 +196,7 @@ public final class MappedSheet {
             return Stream.empty();
         }
         Map<C, String> readings = convention.readings(LocaleContextHolder.getLocale());
-        Function<C, Message> label = it -> Message.of("import.reading." + it.name(), readings.getOrDefault(it, convention.example()));
+        Function<C, Message> label = it -> Message.of(readingKey(it, convention.example()), readings.getOrDefault(it, convention.example()));
         Message assumption = Message.of("import.warning.assumed", span(columns), convention.example(), label.apply(convention.value()));
         return Stream.of(new Question(
                 key(name, columns.get(0)),
@@ -204,6 +204,15 @@ public final class MappedSheet {
                 readings.keySet().stream().sorted().map(it -> new Question.Option(it.name(), label.apply(it))).toList(),
                 convention.assumed() ? null : convention.value().name(),
                 Remark.of(code, assumption).inColumns(columns)));
+    }
+
+    /** A decimal sign is described by what it makes of the separator in the example. */
+    private static String readingKey(Enum<?> option, String example) {
+        if (option instanceof DecimalSign sign) {
+            boolean comma = example.matches("(?s).*\\d,\\d.*");
+            return comma == (sign == DecimalSign.COMMA) ? "import.reading.decimals" : "import.reading.thousands";
+        }
+        return "import.reading." + option.name();
     }
 
     /** The answer for one of the columns, or else the one for the whole file. */
