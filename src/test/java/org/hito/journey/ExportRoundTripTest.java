@@ -35,11 +35,10 @@ class ExportRoundTripTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/actors.csv?", "/actors.csv?excel=true", "/actors.xlsx?",
-        "/initiatives/{id}/actors?export=xlsx", "/initiatives/{id}/enrolments?export=xlsx"})
+         "/initiatives/{id}/enrolments?export=xlsx"})
     void listsOfOrganisations(String path) throws Exception {
-        String initiative = jdbc.sql("SELECT id::text FROM initiative WHERE name LIKE '%Energía Eléctrica' ORDER BY reference LIMIT 1").query(String.class).single();
         for (String language : List.of("es", "en")) {
-            byte[] file = download("director", path.replace("{id}", initiative), language);
+            byte[] file = download("director", path.replace("{id}", initiative()), language);
 
             assertAllRegistered(path.contains("csv") ? "list.csv" : "list.xlsx", file);
         }
@@ -57,6 +56,22 @@ class ExportRoundTripTest {
 
         assertAllRegistered("organisation.csv", entry(export, "csv/organisation.csv"));
         assertNobodyIsNew("person.csv", entry(export, "csv/person.csv"));
+    }
+
+    /** An initiative has its own record of each actor's link and municipality, which may differ from the register. */
+    @ParameterizedTest
+    @ValueSource(strings = {"es", "en"})
+    void theActorsOfAnInitiativeAreRegisteredOrOfferedAsCorrections(String language) throws Exception {
+        byte[] file = download("director", "/initiatives/" + initiative() + "/actors?export=xlsx", language);
+
+        JsonNode read = upload("director", "/api/actor-imports", "actors.xlsx", file);
+
+        assertThat(read.path("unused")).as("only the status").hasSize(1);
+        assertThat(read.path("unchanged").asInt()).isPositive().isEqualTo(read.path("lines").asInt() - read.path("corrections").asInt());
+    }
+
+    private String initiative() {
+        return jdbc.sql("SELECT id::text FROM initiative WHERE name LIKE '%Energía Eléctrica' ORDER BY reference LIMIT 1").query(String.class).single();
     }
 
     private void assertAllRegistered(String name, byte[] file) {

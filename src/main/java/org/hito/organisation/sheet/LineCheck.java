@@ -1,11 +1,13 @@
 package org.hito.organisation.sheet;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.FieldError;
@@ -31,6 +33,7 @@ final class LineCheck {
     /** One more than there are is enough to refuse them. */
     private static final int MOST_LINKS = ChainLink.values().length + 1;
 
+    private static final Pattern EXPONENT = Pattern.compile("[1-9][.,][0-9]{1,15}[eE][+]?0?[5-9]");
     private static final List<String> OF_FIRMS = List.of("size", "chainLinks", "anchor");
 
     private final FormSchema schema;
@@ -142,10 +145,19 @@ final class LineCheck {
 
     /** With the check digit of a column of its own. */
     private String written(Sheet.Line line) {
-        String number = columns.of(line, Column.TAX_ID);
+        String number = withoutExponent(columns.of(line, Column.TAX_ID));
         String digit = columns.of(line, Column.CHECK_DIGIT).replaceFirst("[.,]0$", "");
         boolean apart = !number.isEmpty() && !digit.isEmpty() && !number.matches(".*\\p{Pd}\\s*[0-9]\\s*");
         return apart ? number.replaceFirst("[.,]0$", "") + "-" + digit : number;
+    }
+
+    /** A narrow column is saved as 9.02E+08. Such a number is a tax id only if none of its digits was rounded away. */
+    private static String withoutExponent(String number) {
+        if (!EXPONENT.matcher(number).matches()) {
+            return number;
+        }
+        BigDecimal value = new BigDecimal(number.replace(',', '.'));
+        return value.scale() < 0 || value.stripTrailingZeros().scale() > 0 ? number : value.toBigInteger().toString();
     }
 
     private Optional<Boolean> answer(Sheet.Line line, Column column, String field, List<FieldError> errors) {

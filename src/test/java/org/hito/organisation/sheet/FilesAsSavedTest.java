@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
+import org.hito.form.FieldError;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.BadInput;
 import org.hito.spreadsheet.file.SheetReader;
@@ -114,6 +115,7 @@ class FilesAsSavedTest {
                 "901.850.004",
                 "901,850,004",
                 "901850004.0",
+                "9,01850004E+08",
                 "NIT 901850004-4",
                 "901.850.004 – 4",
                 "0901850004-4",
@@ -125,6 +127,11 @@ class FilesAsSavedTest {
 
         assertThat(line.errors()).isEmpty();
         assertThat(line.facts().taxId()).isEqualTo("901850004-4");
+    }
+
+    @Test
+    void a_tax_id_that_lost_digits_to_an_exponent_is_wrong() {
+        assertThat(check("Nombre\tNIT\nAlfarería\t9,0185E+08\n", ActorKind.FIRM).errors()).extracting(FieldError::field).containsExactly("taxId");
     }
 
     @Test
