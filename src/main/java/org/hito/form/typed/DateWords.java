@@ -69,9 +69,12 @@ final class DateWords {
     }
 
     static Optional<Matcher> match(List<Pattern> patterns, String text) {
-        return patterns.stream()
-                .map(it -> it.matcher(text))
-                .filter(Matcher::matches)
-                .findFirst();
+        for (Pattern pattern : patterns) {
+            Matcher matcher = pattern.matcher(text);
+            if (matcher.matches()) {
+                return Optional.of(matcher);
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -45,7 +45,7 @@ public final class TypedDay {
      * @param kind applies to periods such as {@code 2025-2}
      */
     public static Optional<DateRange> read(String typed, DateOrder order, PeriodKind kind) {
-        if (typed.length() > MAX_LENGTH) {
+        if (typed.length() > MAX_LENGTH || typed.chars().noneMatch(Character::isDigit)) {
             return Optional.empty();
         }
         String text = WEEKDAY_OR_TIME.matcher(DateWords.normalise(typed)).replaceAll("");
@@ -54,24 +54,6 @@ public final class TypedDay {
         } catch (DateTimeException noSuchDay) {
             return Optional.empty();
         }
-    }
-
-    public static Optional<LocalDate> read(String typed) {
-        return read(typed, DateOrder.DMY, PeriodKind.MONTH).map(DateRange::last);
-    }
-
-    public static Optional<LocalDate> beginning(String typed) {
-        return read(typed, DateOrder.DMY, PeriodKind.MONTH).map(DateRange::first);
-    }
-
-    public static String readable(String cell) {
-        return SERIAL.matcher(cell.strip()).matches()
-                ? SERIAL_ZERO.plusDays(Long.parseLong(cell.strip())).toString()
-                : cell;
-    }
-
-    public static Optional<LocalDate> year(String typed) {
-        return read(typed).filter(it -> typed.strip().matches(FULL_YEAR));
     }
 
     private static Optional<LocalDate> day(String text, DateOrder order) {

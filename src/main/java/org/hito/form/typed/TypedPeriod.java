@@ -25,6 +25,7 @@ public final class TypedPeriod {
     private static final String ORDINAL = "(?<number>\\d{1,2}|"
             + ORDINALS.stream().map(Pattern::pattern).collect(Collectors.joining("|"))
             + ")[.°]?(?:er|ro|do|to|st|nd|rd|th|[ºo])?\\.?";
+    private static final String ROMAN_NUMBER = "(?<number>iv|i{1,3})";
     private static final String KIND = "(?<kind>trim(?:estre)?|tri|quarter|qtr|sem(?:estre|ester)?|half|mes|month|[tqshm])\\.?";
     private static final String MONTH = "(?<month>" + MONTH_NAME + ")\\.?";
     private static final String UNTIL = "(?: ?[-/] ?| a | to )";
@@ -42,14 +43,27 @@ public final class TypedPeriod {
     private static final List<Pattern> ARABIC =
             patterns(FULL_YEAR + " ?[/.-] ?(?<number>\\d{1,2})", "(?<number>\\d{1,2}) ?[/.-] ?" + FULL_YEAR);
     private static final List<Pattern> ROMAN =
-            patterns(FULL_YEAR + GAP + "(?<number>iv|i{1,3})", "(?<number>iv|i{1,3})" + GAP + FULL_YEAR);
+            patterns(FULL_YEAR + GAP + ROMAN_NUMBER, ROMAN_NUMBER + GAP + FULL_YEAR);
     private static final List<Pattern> SPANS = patterns(
             FROM + "(?:" + GAP + "(?:\\d{4}|\\d{2}))?" + UNTIL + MONTH + GAP + YEAR,
             FULL_YEAR + GAP + FROM + UNTIL + MONTH);
 
+    private static final List<Pattern> PARTS_OF_YEAR =
+            patterns(MONTH, FROM + UNTIL + MONTH, ORDINAL + " ?" + KIND, KIND + " ?" + ORDINAL, ROMAN_NUMBER);
+
     private static final int MONTHS_IN_YEAR = 12;
 
     private TypedPeriod() {}
+
+    /** The year, if the text is nothing but a year and its {@link Marks}. */
+    public static Optional<Integer> wholeYear(String typed) {
+        return match(YEARS, DateWords.normalise(Marks.strip(typed))).map(TypedPeriod::year);
+    }
+
+    /** Whether the text names a month, quarter or semester without its year. Bare digits do not count. */
+    public static boolean isPartOfYear(String typed) {
+        return match(PARTS_OF_YEAR, DateWords.normalise(Marks.strip(typed))).isPresent();
+    }
 
     /** Whether the text is a year and a number, such as {@code 2025-2} or {@code 2025-II}, that does not say what it counts. */
     public static Optional<Numeral> numeral(String typed) {

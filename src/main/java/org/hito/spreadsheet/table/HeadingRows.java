@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.hito.form.typed.TypedDay;
+import org.hito.form.typed.TypedPeriod;
 import org.hito.platform.BadInput;
 import org.hito.spreadsheet.table.Sheet.Line;
 
@@ -17,8 +17,8 @@ final class HeadingRows {
 
     private static final int MAX_ROWS = 4;
     private static final int LONGEST_PERIOD = 40;
-    private static final Pattern YEAR = Pattern.compile("(?iu)(año |year |vigencia )?(19|20)\\d\\d ?(\\p{L}{1,2}|\\*+|[(\\[].*[)\\]])?");
-    private static final Pattern MARK = Pattern.compile("[*(].*| pr?$");
+    /** An unknown note does not change the layout: "2024 (miles)", "2025f". */
+    private static final Pattern NOTE = Pattern.compile("[(\\[].*|(?<=\\d{4}) ?\\p{L}{1,2}$");
     private static final Pattern VALUE = Pattern.compile("\\P{L}++|[^@]++@.+");
     private static final Pattern PERIOD_NUMBER = Pattern.compile("0?[1-9]|1[0-2]");
 
@@ -57,7 +57,7 @@ final class HeadingRows {
     }
 
     static boolean isYear(String text) {
-        return text.length() <= LONGEST_PERIOD && YEAR.matcher(text).matches();
+        return text.length() <= LONGEST_PERIOD && TypedPeriod.wholeYear(NOTE.matcher(text).replaceFirst("")).isPresent();
     }
 
     static boolean isPeriod(String text) {
@@ -66,8 +66,7 @@ final class HeadingRows {
 
     private static boolean isPartOfYear(String text) {
         return text.length() <= LONGEST_PERIOD
-                && text.chars().anyMatch(Character::isLetter)
-                && TypedDay.read(MARK.matcher(text).replaceFirst("").strip() + "-2000").isPresent();
+                && TypedPeriod.isPartOfYear(NOTE.matcher(text).replaceFirst(""));
     }
 
     /** Without any known heading, the first row with several cells wins. */

@@ -1,5 +1,6 @@
 package org.hito.spreadsheet.value;
 
+import org.hito.form.typed.Marks;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.EnumMap;

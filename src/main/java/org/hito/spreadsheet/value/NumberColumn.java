@@ -1,5 +1,6 @@
 package org.hito.spreadsheet.value;
 
+import org.hito.form.typed.Marks;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -86,7 +87,7 @@ public final class NumberColumn {
             return Reading.unread(cell, text.isValid() ? ValueError.OTHER_DECIMAL_SIGN : ValueError.NOT_A_NUMBER);
         }
         return text.powerOfTen(unit)
-                .map(it -> Reading.of(TypedNumber.plain(value.get().scaleByPowerOfTen(it)), Marks.isMarked(cell)))
+                .map(it -> Reading.of(TypedNumber.plain(value.get().scaleByPowerOfTen(it)), Marks.isMarked(cell.text())))
                 .orElseGet(() -> Reading.unread(cell, ValueError.OTHER_UNIT));
     }
 

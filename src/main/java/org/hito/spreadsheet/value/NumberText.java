@@ -1,5 +1,6 @@
 package org.hito.spreadsheet.value;
 
+import org.hito.form.typed.Marks;
 import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.Set;

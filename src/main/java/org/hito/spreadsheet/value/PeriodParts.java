@@ -1,5 +1,7 @@
 package org.hito.spreadsheet.value;
 
+import org.hito.form.typed.TypedPeriod;
+import org.hito.form.typed.Marks;
 import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -36,21 +38,14 @@ public final class PeriodParts {
     /** Open data portals format a year as a number: "2,025". */
     private static final Pattern GROUPED_YEAR = Pattern.compile("^([12])[.,](\\d{3})$");
 
-    private static final String ANY_YEAR = "2000";
-
     private PeriodParts() {}
 
     public static boolean isYear(Cell cell) {
-        return year(cell.text()).isPresent();
+        return TypedPeriod.wholeYear(cell.text()).isPresent();
     }
 
-    /** Whether the cell names a month, quarter or semester without its year. Bare digits do not count. */
     public static boolean isPartOfYear(Cell cell) {
-        String text = Marks.strip(cell.text());
-        return text.chars().anyMatch(Character::isLetter)
-                && DateColumn.anyReading(text + "-" + ANY_YEAR)
-                        .filter(it -> it.first().isBefore(it.last()))
-                        .isPresent();
+        return TypedPeriod.isPartOfYear(cell.text());
     }
 
     /**
@@ -66,7 +61,7 @@ public final class PeriodParts {
         List<Cell> parts = new ArrayList<>();
         for (int i = 0; i < cells.size(); i++) {
             Cell cell = cells.get(i);
-            Optional<Integer> asYear = year(GROUPED_YEAR.matcher(cell.text()).replaceFirst("$1$2"));
+            Optional<Integer> asYear = TypedPeriod.wholeYear(GROUPED_YEAR.matcher(cell.text()).replaceFirst("$1$2"));
             if (year.isEmpty() && asYear.isPresent()) {
                 year = asYear;
             } else if (DAY_HEADINGS.contains(PlainName.of(headings.get(i))) && !DateColumn.isDate(cell)) {
@@ -102,12 +97,6 @@ public final class PeriodParts {
         return kinds.size() == 1 ? Optional.of(kinds.get(0)) : Optional.empty();
     }
 
-    private static Optional<Integer> year(String text) {
-        return DateColumn.anyReading(text)
-                .filter(it -> days(it) == it.last().lengthOfYear() && it.first().getDayOfYear() == 1)
-                .map(it -> it.last().getYear());
-    }
-
     /** Turns "2" under "Semestre" into "S2". */
     private static Cell labelled(Cell part, String heading) {
         String text = Marks.strip(part.text());
@@ -140,7 +129,7 @@ public final class PeriodParts {
     }
 
     private static Cell withMarkOf(List<Cell> cells, Cell period) {
-        return cells.stream().anyMatch(Marks::isMarked) ? Cell.of(Marks.strip(period.text()) + "*") : period;
+        return cells.stream().map(Cell::text).anyMatch(Marks::isMarked) ? Cell.of(Marks.strip(period.text()) + "*") : period;
     }
 
     private static Cell unreadable(List<Cell> cells) {

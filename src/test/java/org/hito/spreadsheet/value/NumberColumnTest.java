@@ -56,6 +56,7 @@ class NumberColumnTest {
             1 234 567,891 | USD | 1234567.89
             0,4449 | USD | 0.44
             12,5 (p) | USD | 12.5
+            (12,5) p | USD | -12.5
             12,5pr | USD | 12.5
             120 1/ | USD | 120
             120² | USD | 120

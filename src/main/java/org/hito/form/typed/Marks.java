@@ -1,14 +1,13 @@
-package org.hito.spreadsheet.value;
+package org.hito.form.typed;
 
 import java.util.regex.Pattern;
-import org.hito.spreadsheet.table.Cell;
 
 /** Removes provisional and footnote marks, as in {@code 2024pr}, {@code 2022 (p)}, {@code 12,5*} and {@code Enero 1/}. */
-final class Marks {
+public final class Marks {
 
     private static final String STATUS = "(?:p|pr|pre|prov|provisional|preliminary?|e|est|estimado|r|rev)\\.?";
     private static final Pattern MARK = Pattern.compile("(?i)[*†‡ᵖʳᵉ]"
-            + "|(?<=[\\d%]) ?" + STATUS + "/?(?=$|[ *)-])"
+            + "|(?<=[\\d%)]) ?" + STATUS + "/?(?=$|[ *)-])"
             + "|(?<=[a-z]) pr?$"
             + "|(?<=[\\d%)]|[a-z]{3}|[iv]) ?[¹²³⁴-⁹]/?$"
             + "|(?<=[a-z\\d%)]) ?[(\\[](?:" + STATUS + "|[a-d])[)\\]]"
@@ -17,11 +16,11 @@ final class Marks {
 
     private Marks() {}
 
-    static boolean isMarked(Cell cell) {
-        return MARK.matcher(cell.text()).find();
+    public static boolean isMarked(String text) {
+        return MARK.matcher(text).find();
     }
 
-    static String strip(String text) {
+    public static String strip(String text) {
         return MARK.matcher(text).replaceAll("").strip();
     }
 }
