@@ -22,7 +22,7 @@ public final class TypedPeriod {
 
     private static final List<Pattern> ORDINALS = patterns(
             "i|primero?|first", "ii|segundo|second", "iii|tercero?|third", "iv|cuarto|fourth");
-    private static final String ORDINAL = "(?<number>\\d{1,2}|"
+    private static final String ORDINAL = "(?<number>0?[1-9]|1[0-2]|"
             + ORDINALS.stream().map(Pattern::pattern).collect(Collectors.joining("|"))
             + ")[.°]?(?:er|ro|do|to|st|nd|rd|th|[ºo])?\\.?";
     private static final String ROMAN_NUMBER = "(?<number>iv|i{1,3})";
@@ -48,8 +48,11 @@ public final class TypedPeriod {
             FROM + "(?:" + GAP + "(?:\\d{4}|\\d{2}))?" + UNTIL + MONTH + GAP + YEAR,
             FULL_YEAR + GAP + FROM + UNTIL + MONTH);
 
+    /** "Sí" is not semester I, and "IT" is not the first quarter. */
+    private static final String NO_SHORT_WORD = "(?![a-z]{2}\\.?$)";
+
     private static final List<Pattern> PARTS_OF_YEAR =
-            patterns(MONTH, FROM + UNTIL + MONTH, ORDINAL + " ?" + KIND, KIND + " ?" + ORDINAL, ROMAN_NUMBER);
+            patterns(MONTH, FROM + UNTIL + MONTH, NO_SHORT_WORD + ORDINAL + " ?" + KIND, NO_SHORT_WORD + KIND + " ?" + ORDINAL, ROMAN_NUMBER);
 
     private static final int MONTHS_IN_YEAR = 12;
 

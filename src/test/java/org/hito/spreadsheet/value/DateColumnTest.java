@@ -101,6 +101,13 @@ class DateColumnTest {
     }
 
     @Test
+    void ordinaryWordsAndCodesAreNotPartsOfAYear() {
+        assertThat(cells("Sí;IT;M50;3;II;S1;Ene - Mar"))
+                .filteredOn(PeriodParts::isPartOfYear)
+                .isEqualTo(cells("II;S1;Ene - Mar"));
+    }
+
+    @Test
     void offersOnlyTheKindsThatFitEveryCell() {
         assertThat(DateColumn.of("", cells("2025-2;2025-3"), null, null).periodKind().readings(Locale.ENGLISH))
                 .isEqualTo(Map.of(PeriodKind.MONTH, "February 28, 2025", PeriodKind.QUARTER, "June 30, 2025"));
