@@ -38,6 +38,7 @@ class TableFinderTest {
             Nombre;Tipo~A;Empresa;nota                           | Nombre;Tipo;
             Indicador;2023;2024~A;2010;2020;nota                 | Indicador;2023;2024;
             Cuentas~;2023;2024~A;1;2                             | ;2023;2024
+            Nombre;2023;2024~A;sí;no                             | Nombre;2023;2024
             """)
     void joins_heading_rows_and_keeps_the_first_data_row(String table, String header) {
         Sheet sheet = read(table, null);
