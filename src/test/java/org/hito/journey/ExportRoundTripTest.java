@@ -11,22 +11,19 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
+import org.hito.testing.WholeDemonstration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.web.MockMultipartFile;
-import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The exports of organisations and people are accepted back, and change nothing. */
-@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT)
-@ActiveProfiles("demo")
+@WholeDemonstration
 class ExportRoundTripTest {
 
     @Autowired MockMvc mvc;

@@ -432,6 +432,15 @@ class ActorImportTest {
         assertThat(JsonPath.<Integer>read(read, "$.unchanged")).isEqualTo(1);
     }
 
+    @Test
+    void a_preview_of_an_earlier_version_still_names_its_columns() {
+        byte[] file = "Listado\nRazón social;Tipo;CIIU\nAlfar;Empresa;1\n".getBytes(StandardCharsets.UTF_8);
+        String id = JsonPath.read(bring("director", "a.csv", file), "$.id");
+        jdbc.sql("UPDATE actor_import SET summary = NULL WHERE id = ?").param(UUID.fromString(id)).update();
+
+        assertThat(Answer.of(mvc, 200, get("/actors/imports/" + id).with(as.visitor("director")))).contains("Razón social", "«Listado»", "no se usan: CIIU");
+    }
+
     private static String good(int line, String mark) {
         return "Firma %s %05d;%d;;Empresa;Mediana;Materia prima e insumos, DISTRIBUTION;No;Sí;Envigado;x\n"
                 .replace("%d;;", "%s;;")

@@ -135,6 +135,13 @@ class FilesAsSavedTest {
     }
 
     @Test
+    void a_firm_may_be_called_like_a_total() {
+        Sheet sheet = map("Nombre;NIT;Tipo\nAlfar;;Empresa\nSuma;901.850.004-4;Empresa\nTotal 360;;Empresa\n", null).sheet().sheet();
+
+        assertThat(sheet.lines()).hasSize(3);
+    }
+
+    @Test
     void a_wrong_check_digit_stays_wrong() {
         assertThat(check("Nombre\tNIT\nAlfarería Ñapanga\t901850004-5\n", ActorKind.FIRM)
                         .errors())
