@@ -26,6 +26,7 @@ import org.hito.spreadsheet.value.DateColumn;
 import org.hito.spreadsheet.value.NoValue;
 import org.hito.spreadsheet.value.NumberColumn;
 import org.hito.spreadsheet.value.PeriodParts;
+import org.hito.spreadsheet.value.YesNo;
 import org.jspecify.annotations.Nullable;
 
 /** Proposes the field of each column from its heading and, where that says nothing, from its cells. */
@@ -158,7 +159,8 @@ final class ColumnProposal {
     }
 
     private boolean hasPartsOfYear(Column column) {
-        return column.mostly(PeriodParts::isPartOfYear)
+        // "SI" could also be semester I
+        return column.mostly(it -> PeriodParts.isPartOfYear(it) && YesNo.read(it).value() == null)
                 || headings.suggestsDate(column.heading()) && column.mostly(it -> SMALL_NUMBER.matcher(it.text()).matches());
     }
 

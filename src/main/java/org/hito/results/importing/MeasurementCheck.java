@@ -122,6 +122,8 @@ class MeasurementCheck {
         BigDecimal amount = read.amount().value();
         if (cell.column() == null) {
             errors.add(new FieldError("value", "type", Map.of("kind", "value-column")));
+        } else if (cell.amount().copy()) {
+            errors.add(new FieldError("value", "type", Map.of("kind", "merged-value")));
         } else if (amount == null) {
             errors.add(unreadable("value", cell.amount(), read.amount().error()));
         } else if (amount.abs().compareTo(MAX_VALUE) > 0) {

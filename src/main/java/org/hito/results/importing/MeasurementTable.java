@@ -62,7 +62,7 @@ public final class MeasurementTable {
     private void add(ValueCell cell, @Nullable Indicator indicator, Reading<DateRange> day) {
         Integer column = cell.column();
         String field = column == null ? VALUE.name() : Objects.requireNonNull(mapped.field(column)).key();
-        Reading<BigDecimal> amount = mapped.numbers(field).read(cell.amount(), indicator == null ? "" : indicator.unit());
+        Reading<BigDecimal> amount = mapped.numbers(field).read(cell.amount().copy() ? Cell.EMPTY : cell.amount(), indicator == null ? "" : indicator.unit());
         values.add(new SheetValue(cell, indicator, day, amount));
         if (amount.rounded()) {
             findings.add(Findings.Kind.ROUNDED, cell.row());

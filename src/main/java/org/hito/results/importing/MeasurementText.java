@@ -14,6 +14,7 @@ import org.hito.results.indicator.Indicator;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Workbook;
 import org.hito.spreadsheet.value.ValueError;
 import org.jspecify.annotations.Nullable;
@@ -24,11 +25,11 @@ import org.springframework.context.MessageSource;
  * text therefore gives what was previewed, without the file and without the answers about it.
  */
 public final class MeasurementText {
-    /** Keeps a cell invalid that contradicted its column, because it might be readable in the new text. */
+    /** Keeps a cell invalid that might be readable in the new text, such as one that contradicted its column. */
     private static final String DOUBT = "?";
 
-    private static final Set<ValueError> CONTRADICTIONS =
-            EnumSet.of(ValueError.OTHER_DECIMAL_SIGN, ValueError.OTHER_DATE_ORDER, ValueError.OTHER_PERIOD_KIND);
+    private static final Set<ValueError> NEVER_READABLE =
+            EnumSet.of(ValueError.NOT_A_NUMBER, ValueError.NOT_A_DATE, ValueError.SPREADSHEET_ERROR);
 
     /** @param lines the line of each value, counted from 1 */
     public record Numbered(String text, List<Integer> lines) {}
@@ -69,13 +70,14 @@ public final class MeasurementText {
     private String line(SheetValue value) {
         ValueCell cell = value.cell();
         Indicator indicator = value.indicator();
+        String name = indicator == null ? cell.series() : schema.indicators().uniqueName(indicator);
         LocalDate date = value.date();
         BigDecimal amount = value.amount().value();
         return String.join(
                         "\t",
-                        indicator == null ? unread(cell.series(), null) : quoted(schema.indicators().uniqueName(indicator)),
-                        date == null ? unread(cell.period().text(), value.day().error()) : date.toString(),
-                        amount == null ? unread(cell.amount().text(), value.amount().error()) : number(amount),
+                        name.isEmpty() ? DOUBT : quoted(name),
+                        date == null ? unread(cell.period(), value.day().error()) : date.toString(),
+                        amount == null ? unread(cell.amount(), value.amount().error()) : number(amount),
                         quoted(cell.source()),
                         quoted(cell.firm()),
                         quoted(cell.taxId()))
@@ -88,10 +90,9 @@ public final class MeasurementText {
         return comma ? amount.toPlainString().replace('.', ',') : amount.toPlainString();
     }
 
-    private static String unread(String text, @Nullable ValueError error) {
-        // The digits of a number in another unit must not decide the decimal sign of the text.
-        boolean doubt = text.isEmpty() || CONTRADICTIONS.contains(error) || error == ValueError.OTHER_UNIT;
-        return quoted(doubt ? DOUBT + text : text);
+    private static String unread(Cell cell, @Nullable ValueError error) {
+        boolean plain = NEVER_READABLE.contains(error) && cell.type() == Cell.Type.TEXT;
+        return plain ? quoted(cell.text()) : DOUBT + cell.text();
     }
 
     private static String quoted(String text) {

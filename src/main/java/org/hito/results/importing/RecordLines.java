@@ -67,7 +67,7 @@ public class RecordLines implements InputCommand<TextImport, RecordLines.SentLin
         checks.reject(NAME, preview.values().stream().flatMap(RecordLines::errorsByLine).distinct().toList());
         List<CheckedValue> ready = preview.ready();
         writer.write(ready);
-        return new Recorded(ready.size(), preview.warnings(texts));
+        return new Recorded(ready.size(), preview.warningsAfterRecording(texts));
     }
 
     private static Stream<FieldError> errorsByLine(CheckedValue value) {

@@ -66,7 +66,7 @@ public class RecordValidLines implements InputCommand<TextImport, RecordValidLin
         Set<Integer> invalidRows = preview.invalid().stream().map(SheetValue::row).collect(Collectors.toSet());
         List<CheckedValue> ready = preview.ready().stream().filter(it -> !invalidRows.contains(it.read().row())).toList();
         writer.write(ready);
-        return new TakenIn(ready.size(), invalidRows.isEmpty() ? "" : remainder(text, preview, invalidRows), preview.warnings(texts));
+        return new TakenIn(ready.size(), invalidRows.isEmpty() ? "" : remainder(text, preview, invalidRows), preview.warningsAfterRecording(texts));
     }
 
     /** The lines as they were sent, unless they would mean something else without the other lines. */

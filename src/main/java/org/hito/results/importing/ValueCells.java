@@ -74,7 +74,7 @@ final class ValueCells {
             boolean marked = false;
             for (Source source : sources) {
                 Integer column = source.column();
-                Cell amount = column == null ? Cell.EMPTY : line.typed(column);
+                Cell amount = column == null ? Cell.EMPTY : amount(index, column);
                 if (column == null || (amount.blank() ? list : !NoValue.is(amount))) {
                     cells.add(cell(index, source, amount));
                 } else {
@@ -89,6 +89,16 @@ final class ValueCells {
             }
         }
         return cells;
+    }
+
+    /** The first cell of a merged range is marked as a copy too, because its value belongs to no single period. */
+    private Cell amount(int index, int column) {
+        List<Sheet.Line> lines = mapped.sheet().lines();
+        Cell cell = lines.get(index).typed(column);
+        Cell copy = cell.asCopy();
+        boolean merged = lines.get(index).typed(column + 1).equals(copy)
+                || index + 1 < lines.size() && lines.get(index + 1).typed(column).equals(copy);
+        return merged ? copy : cell;
     }
 
     private Source source(int column) {

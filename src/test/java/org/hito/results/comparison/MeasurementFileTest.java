@@ -192,11 +192,22 @@ class MeasurementFileTest {
         assertThat(list(answered, "warnings[*].code")).containsExactly("VALUE_COLUMN", "UNUSED_COLUMN", "ROUNDED");
         send(200, "", JsonPath.read(answered, "$.text"), stage);
         send(200, "?decimal=POINT", "Ventas;2024;7.125", stage);
-        assertThat(list(send(200, "", "Ventas;2025;7.125", stage), "warnings[*].code")).containsExactly("DECIMAL_ASSUMED", "OUTLIER");
+        assertThat(list(send(200, "", "Ventas;2025;7.125", stage), "warnings[*].code")).containsExactly("DECIMAL_ASSUMED");
 
         String stored = api("/api/indicators/" + sales + "/measurements", stage.director());
         assertThat(list(stored, "items[*].value")).containsExactly(6.16, 7.13, 7125);
         assertThat(stored).contains("2024-03-04");
+    }
+
+    @Test
+    void a_value_far_from_the_others_in_its_file_is_flagged() {
+        Stage stage = scene.registered();
+        indicator(stage, "Ventas");
+
+        String read = preview("", "Año;Ventas\n2022;0\n2023;7\n2024;6164\n2025;9".getBytes(StandardCharsets.UTF_8), stage);
+
+        assertThat(list(read, "lines[*].outlier")).containsExactly(false, false, true, false);
+        assertThat(list(read, "warnings[*].code")).containsExactly("OUTLIER");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Objects;
@@ -19,6 +20,7 @@ import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
+import org.hito.spreadsheet.table.Workbook;
 import org.hito.spreadsheet.value.ValueError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +82,7 @@ class MeasurementTableTest {
             Indicador;Mes;2024;2025 ~ Ventas;Enero;7;8 | Ven 2024-01-31 7, Ven 2025-01-31 8
             Año;Mes;Ventas ~ 2024;Nov;7 ~ ;Dic;8 ~ 2025;Ene;9 | Ven 2024-11-30 7, Ven 2024-12-31 8, Ven 2025-01-31 9
             Año;Mes;Ventas ~ 2024;Nov;7 ~ 2024;;80 | Ven 2024-11-30 7, Ven ? 80
+            Año;Ventas;Exporta ~ 2024;7;Sí | Ven 2024-12-31 7
             Año;Semestre;Ventas ~ 2024;1;7 ~ 2024;2;8 | Ven 2024-06-30 7, Ven 2024-12-31 8
             Año;Mes;Día;Ventas ~ 2024;3;4;7 | Ven 2024-03-04 7
             Año;Fecha;Ventas ~ 2024;2024-03-04;7 | Ven 2024-03-04 7
@@ -135,6 +138,15 @@ class MeasurementTableTest {
                 "Exp 2026-11-04 1200000", "Exp 2026-11-05 3.5", "Exp 2026-11-07 ?");
         assertThat(table.values().get(5).amount().error()).isEqualTo(ValueError.SPREADSHEET_ERROR);
         assertThat(table.remarks()).extracting(it -> it.code() + it.rows()).containsExactly("NO_VALUE[7]");
+    }
+
+    @Test
+    void does_not_read_a_value_that_is_merged_across_periods() {
+        String table = "<table><tr><td>Indicador<td>2023<td>2024<td>2025<tr><td>Ventas<td colspan=2>7<td>8</table>";
+        Workbook workbook = reader.open("ventas.xls", table.getBytes(StandardCharsets.UTF_8));
+
+        assertThat(values(Mapping.of(schema, List.of(workbook), Answers.NONE)))
+                .containsExactly("Ven 2023-12-31 ?", "Ven 2024-12-31 ?", "Ven 2025-12-31 8");
     }
 
     @Test
