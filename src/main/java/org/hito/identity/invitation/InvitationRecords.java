@@ -15,6 +15,9 @@ class InvitationRecords implements RecordDeclaration {
         return List.of(RecordType.of("invitation-list", "invitation")
                 .events("identity.invitation-withdrawn", "identity.person-invited")
                 .address("/invitation-lists/{id}")
-                .with(new Aspect.Title("SELECT upload AS id, name FROM spreadsheet_upload_file WHERE upload = ANY (:ids)")));
+                .with(new Aspect.Title("""
+                        SELECT it.id, f.name FROM spreadsheet_upload it JOIN spreadsheet_upload_file f ON f.upload = it.id
+                        WHERE it.id = ANY (:ids) AND it.importer = 'people'
+                        """)));
     }
 }

@@ -2,6 +2,7 @@ package org.hito.identity.invitation;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.PlainName;
@@ -64,9 +65,14 @@ record PersonRow(MappedSheet sheet, Sheet.Line line) {
     }
 
     private static String withMissingWords(String name, String surnames) {
-        return Stream.concat(Stream.of(name), Stream.of(surnames.split(" ")).filter(it -> !includes(name, it) && !it.equalsIgnoreCase(name)))
+        Set<String> present = Set.copyOf(words(name));
+        return Stream.concat(Stream.of(name), Stream.of(surnames.split(" ")).filter(it -> !present.containsAll(words(it))))
                 .collect(Collectors.joining(" "))
                 .strip();
+    }
+
+    private static List<String> words(String text) {
+        return List.of(PlainName.of(text).split(" "));
     }
 
     private String joined(PersonField... fields) {

@@ -64,6 +64,12 @@ class ContactExportsTest {
         assertThat(read("Nombres;Apellidos\nJuan Martín;Martín\nAna;Ruiz")).containsExactly("Juan Martín Martín <>", "Ana Ruiz <>");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Total: 2 personas", "Total de personas: 2", "Fuente: Cámara de comercio"})
+    void aClosingLineIsNobody(String line) {
+        assertThat(read("Nombre;Correo\nAna Ruiz;ana@example.org\nEva Mora;\n" + line)).containsExactly("Ana Ruiz <ana@example.org>", "Eva Mora <>");
+    }
+
     @Test
     void aListHasAtMostTwoThousandPeople() {
         String full = "Nombre;Correo\n" + "Ana Ruiz;ana@example.org\n".repeat(2_000);

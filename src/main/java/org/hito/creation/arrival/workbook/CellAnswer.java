@@ -34,6 +34,7 @@ record CellAnswer(FieldCell source, List<String> values, @Nullable String error,
         NOT_APPLICABLE
     }
 
+    private static final int LONGEST_CHOICES = 2_000;
     private static final Set<String> START_DATES = Set.of("from", "start");
 
     /** Converts the cells of one record. */
@@ -124,6 +125,9 @@ record CellAnswer(FieldCell source, List<String> values, @Nullable String error,
     }
 
     private static List<String> options(FieldCell source, FormVocabulary words) {
+        if (source.text().length() > LONGEST_CHOICES) {
+            return List.of(source.text());
+        }
         return split(source.multiline(), ";")
                 // A comma or a line break may be part of a label.
                 .flatMap(it -> words.option(source.field(), it).isPresent() ? Stream.of(it) : split(it, "\n"))

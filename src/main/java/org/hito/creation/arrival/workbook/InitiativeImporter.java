@@ -2,6 +2,7 @@ package org.hito.creation.arrival.workbook;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import org.hito.creation.arrival.BringInInitiativeStart;
 import org.hito.creation.arrival.KnownNames;
@@ -16,6 +17,7 @@ import org.hito.spreadsheet.upload.ImportProgress;
 import org.hito.spreadsheet.upload.Importer;
 import org.hito.spreadsheet.upload.Upload;
 import org.hito.spreadsheet.upload.UploadStore;
+import org.hito.spreadsheet.value.ValueText;
 import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.FormTextSource;
 import org.hito.workflow.task.StartDrafts;
@@ -25,6 +27,8 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Reads an existing initiative from a workbook, or from one file for each sheet. The result fills in the form and records nothing. */
@@ -93,7 +97,20 @@ public class InitiativeImporter implements Importer {
 
     /** Valid answers as the preview shows them. */
     public List<FormValue> values(Mapping mapping, ObjectNode data) {
-        return FormValues.of(schema(mapping).form().schema(), data, FormDocuments.NONE, texts, LocaleContextHolder.getLocale());
+        Locale locale = LocaleContextHolder.getLocale();
+        ObjectNode shown = data.deepCopy();
+        printNumbers(shown, locale);
+        return FormValues.of(schema(mapping).form().schema(), shown, FormDocuments.NONE, texts, locale);
+    }
+
+    /** The usual format would print 6164 as "6.164", which looks like the cell that may have been misread. */
+    private static void printNumbers(JsonNode node, Locale locale) {
+        node.forEach(it -> printNumbers(it, locale));
+        for (Map.Entry<String, JsonNode> field : node.properties()) {
+            if (field.getValue().isNumber()) {
+                field.setValue(JsonNodeFactory.instance.stringNode(ValueText.number(field.getValue().decimalValue(), locale)));
+            }
+        }
     }
 
     /** Replaces the upload with a draft of the form. Returns false, and changes nothing, if it has errors or open questions. */

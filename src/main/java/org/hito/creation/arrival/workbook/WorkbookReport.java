@@ -61,7 +61,7 @@ final class WorkbookReport {
     void fault(String sheet, int row, String column, Message message, String cell) {
         String text = message.in(texts);
         faults.add(new Fault(sheet, row, column, text));
-        occurrences.add(new ProblemGroup.Occurrence(row, column.isEmpty() ? sheet : sheet + " · " + column, text, cell));
+        occurrences.add(new ProblemGroup.Occurrence(row, column.isEmpty() || column.equals(sheet) ? sheet : sheet + " · " + column, text, cell));
     }
 
     void skip(String code, String sheet, Sheet.Line line) {

@@ -229,7 +229,7 @@ class InitiativeImporterTest {
         Answer.of(mvc, 404, get(preview).with(as.visitor("professional")));
 
         submitPage(columns + "?decimal.5.D=POINT&column.5.C=description&column.5.G=until");
-        assertThat(page(preview)).contains("Paga el estudio", "1,25");
+        assertThat(page(preview)).contains("Paga el estudio", "1,25").doesNotContain("50.000.000");
         assertThat(page(submitPage(preview))).contains("Paga el estudio", "Panela del Cañón");
         Answer.of(mvc, 404, get(preview).with(as.visitor("director")));
         jdbc.sql("DELETE FROM inbox_start_draft WHERE form = 'bring-in-initiative'").update();
