@@ -8,7 +8,7 @@ import org.hito.spreadsheet.table.Sheet.Line;
 final class NonDataRows {
 
     private static final Pattern TOTAL = Pattern.compile("(?i)\\P{L}*+((sub ?|gran |grand )?total(es|s)?|suma?|promedio|average)"
-            + "( (de )?(general|empresas|actores|organizaciones|registros|personas|invitados|funcionarios"
+            + "(\\P{L}++(de )?(general|empresas|actores|organizaciones|registros|personas|invitados|funcionarios"
             + "|firms|organisations|records|people|persons))?\\P{L}*+");
     private static final Pattern IDENTIFIER = Pattern.compile("@|\\d{3}[.,]?\\d{3}-\\d$");
     private static final Pattern WORDS = Pattern.compile("\\p{L}\\D*+");
