@@ -51,7 +51,6 @@ public final class TypedPeriod {
     /** "Sí" is not semester I, and "IT" is not the first quarter. */
     private static final String NO_SHORT_WORD = "(?![a-z]{2}\\.?$)";
 
-    /** "Sí" is a word, not semester I. */
     private static final List<Pattern> PARTS_OF_YEAR =
             patterns(MONTH, FROM + UNTIL + MONTH, NO_SHORT_WORD + ORDINAL + " ?" + KIND, NO_SHORT_WORD + KIND + " ?" + ORDINAL, ROMAN_NUMBER);
 
