@@ -6,6 +6,7 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.hito.form.typed.DecimalSign;
 import org.hito.form.typed.TypedNumber;
 import org.hito.spreadsheet.table.Cell;
@@ -21,8 +22,11 @@ public final class NumberColumn {
     private static final int SHOWN_DIGITS = 15;
 
     private final Convention<DecimalSign> decimal;
+    /** Without an answer or any cell that shows a decimal sign, both signs separate thousands. */
+    private final boolean onlyThousands;
 
-    private NumberColumn(Convention<DecimalSign> decimal) {
+    private NumberColumn(Convention<DecimalSign> decimal, boolean onlyThousands) {
+        this.onlyThousands = onlyThousands;
         this.decimal = decimal;
     }
 
@@ -33,19 +37,18 @@ public final class NumberColumn {
                 .map(Cell::text)
                 .filter(it -> it.contains(".") || it.contains(","))
                 .toList();
-        return new NumberColumn(Convention.decide(
+        DecimalSign preferred = numbers(texts).filter(NumberText::isAmbiguous).findFirst().map(NumberText::unusedSign).orElse(DecimalSign.COMMA);
+        Convention<DecimalSign> decimal = Convention.decide(
                 texts,
-                thousandsFirst(texts),
+                Stream.of(preferred, DecimalSign.COMMA, DecimalSign.POINT).distinct().toList(),
                 answer,
                 (text, sign) -> NumberText.of(text).flatMap(it -> it.value(sign)),
-                ValueText::number));
+                ValueText::number);
+        return new NumberColumn(decimal, decimal.assumed() && numbers(texts).noneMatch(it -> it.readings().count() == 1));
     }
 
-    private static List<DecimalSign> thousandsFirst(List<String> texts) {
-        boolean commaGroups = texts.stream()
-                .flatMap(it -> NumberText.of(it).stream())
-                .anyMatch(it -> it.digits().contains(",") && it.value(DecimalSign.POINT).isPresent());
-        return commaGroups ? List.of(DecimalSign.POINT, DecimalSign.COMMA) : List.of(DecimalSign.COMMA, DecimalSign.POINT);
+    private static Stream<NumberText> numbers(List<String> texts) {
+        return texts.stream().flatMap(it -> NumberText.of(it).stream());
     }
 
     /** Whether the cell is a number, an amount or a percentage under either decimal sign. */
@@ -61,7 +64,11 @@ public final class NumberColumn {
         return decimal;
     }
 
-    /** The {@linkplain #exact exact} value, rounded half up to two decimals. */
+    /**
+     * The value, rounded half up to two decimals.
+     *
+     * @param unit the unit or currency of the result; empty if it is unknown
+     */
     public Reading<BigDecimal> read(Cell cell, String unit) {
         Reading<BigDecimal> exact = exact(cell, unit);
         BigDecimal value = exact.value();
@@ -70,8 +77,7 @@ public final class NumberColumn {
                 : new Reading<>(TypedNumber.plain(value.setScale(DECIMALS, RoundingMode.HALF_UP)), null, true, exact.marked());
     }
 
-    /** @param unit the unit or currency of the result; empty if it is unknown */
-    public Reading<BigDecimal> exact(Cell cell, String unit) {
+    private Reading<BigDecimal> exact(Cell cell, String unit) {
         BigDecimal stored = cell.number();
         if (stored != null) {
             return Reading.of(withoutNoise(stored), false);
@@ -82,7 +88,7 @@ public final class NumberColumn {
     }
 
     private Reading<BigDecimal> convert(Cell cell, NumberText text, String unit) {
-        Optional<BigDecimal> value = text.value(decimal.value());
+        Optional<BigDecimal> value = text.value(onlyThousands ? text.unusedSign() : decimal.value());
         if (value.isEmpty()) {
             return Reading.unread(cell, text.isValid() ? ValueError.OTHER_DECIMAL_SIGN : ValueError.NOT_A_NUMBER);
         }

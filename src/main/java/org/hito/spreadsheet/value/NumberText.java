@@ -55,8 +55,22 @@ record NumberText(boolean negative, String prefix, String digits, @Nullable Inte
                 .map(it -> (negative ? it.negate() : it).scaleByPowerOfTen(exponent == null ? 0 : exponent));
     }
 
+    /** The value under each decimal sign that fits. */
+    Stream<BigDecimal> readings() {
+        return Stream.of(DecimalSign.values()).flatMap(it -> value(it).stream());
+    }
+
     boolean isValid() {
-        return Stream.of(DecimalSign.values()).anyMatch(it -> value(it).isPresent());
+        return readings().findAny().isPresent();
+    }
+
+    boolean isAmbiguous() {
+        return readings().distinct().count() > 1;
+    }
+
+    /** The decimal sign that makes the separator of an ambiguous number mark thousands. */
+    DecimalSign unusedSign() {
+        return digits.contains(",") ? DecimalSign.POINT : DecimalSign.COMMA;
     }
 
     /** The power of ten that converts the number to the unit; empty if the cell names another unit. */

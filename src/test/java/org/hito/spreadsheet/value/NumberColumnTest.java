@@ -24,6 +24,7 @@ class NumberColumnTest {
             6,164;1.000.000 | SETTLED | 6.16;1000000
             6.164;1234.567 | SETTLED | 6.16;1234.57
             6.164;12 | ASSUMED | 6164;12
+            6.164;1,250 | ASSUMED | 6164;1250
             6,164;12 | ASSUMED | 6164;12
             12;..;n.d.;-;N/A | IRRELEVANT | 12;none;none;none;none
             1,5;2,5;7.25 | SETTLED | 1.5;2.5;OTHER_DECIMAL_SIGN
