@@ -40,14 +40,12 @@ class ListCheck {
     private static final int EXAMPLES = 3;
 
     private final PersonRules rules;
-    private final Namesakes namesakes;
     private final JdbcClient jdbc;
     private final MessageSource texts;
     private final Vocabulary<Role> roleWords;
 
-    ListCheck(PersonRules rules, Namesakes namesakes, JdbcClient jdbc, MessageSource texts) {
+    ListCheck(PersonRules rules, JdbcClient jdbc, MessageSource texts) {
         this.rules = rules;
-        this.namesakes = namesakes;
         this.jdbc = jdbc;
         this.texts = texts;
         this.roleWords = Vocabulary.of(texts, Role.class);
@@ -58,7 +56,7 @@ class ListCheck {
         Map<String, Integer> seen = new HashMap<>();
         List<ListedPerson> all = rows(sheet).map(it -> person(it, seen)).toList();
         Set<String> here = here(seen.keySet());
-        Set<String> names = namesakes.all().keySet();
+        Set<String> names = accountNames();
         Predicate<ListedPerson> known = it -> it.email().isEmpty()
                 ? names.contains(PlainName.of(it.displayName()))
                 : here.contains(it.email().toLowerCase(Locale.ROOT));
@@ -137,6 +135,11 @@ class ListCheck {
             }
         }
         return roles;
+    }
+
+    /** Includes closed accounts, so that an exported list of people invites nobody again. */
+    private Set<String> accountNames() {
+        return jdbc.sql("SELECT display_name FROM person").query((row, n) -> PlainName.of(row.getString(1))).set();
     }
 
     private Set<String> here(Collection<String> emails) {

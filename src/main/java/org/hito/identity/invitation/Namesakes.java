@@ -24,7 +24,7 @@ public class Namesakes {
     }
 
     /** By their plain names. */
-    Map<String, PersonView> all() {
+    private Map<String, PersonView> all() {
         return people.enabled().stream()
                 .collect(Collectors.toMap(
                         it -> PlainName.of(it.displayName()), Function.identity(), (first, second) -> first));

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.hasItem;
 import static org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors.csrf;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
@@ -160,6 +161,20 @@ class InvitationListTest {
 
         mvc.perform(post(list + "/send").with(as.person("admin")))
                 .andExpect(jsonPath("$..username").value(org.hamcrest.Matchers.contains(box, box + 2, box + 3)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/invitations", "/people"})
+    void anExportWithAClosedAccountInvitesNobodyAgain(String page, @Autowired JdbcTemplate jdbc) throws Exception {
+        String name = "Zoila " + UUID.randomUUID();
+        String list = brought("Nombre\n" + name).andReturn().getResponse().getHeader("Location");
+        mvc.perform(post(list + "/send").with(as.person("admin"))).andExpect(status().isCreated());
+        UUID person = jdbc.queryForObject("SELECT id FROM person WHERE display_name = ?", UUID.class, name);
+        mvc.perform(delete("/api/invitations/{id}", person).with(as.person("admin"))).andExpect(status().is2xxSuccessful());
+
+        byte[] export = mvc.perform(get(page + "?export=xlsx").with(as.visitor("admin"))).andReturn().getResponse().getContentAsByteArray();
+
+        upload("export.xlsx", export, "").andExpect(jsonPath("$.known[*].displayName").value(hasItem(name)));
     }
 
     @Test
