@@ -26,7 +26,6 @@ import org.hito.spreadsheet.value.DateColumn;
 import org.hito.spreadsheet.value.NoValue;
 import org.hito.spreadsheet.value.NumberColumn;
 import org.hito.spreadsheet.value.PeriodParts;
-import org.hito.spreadsheet.value.YesNo;
 import org.jspecify.annotations.Nullable;
 
 /** Proposes the field of each column from its heading and, where that says nothing, from its cells. */
@@ -159,8 +158,7 @@ final class ColumnProposal {
     }
 
     private boolean hasPartsOfYear(Column column) {
-        // "SI" could also be semester I
-        return column.mostly(it -> PeriodParts.isPartOfYear(it) && YesNo.read(it).value() == null)
+        return column.mostly(PeriodParts::isPartOfYear)
                 || headings.suggestsDate(column.heading()) && column.mostly(it -> SMALL_NUMBER.matcher(it.text()).matches());
     }
 
