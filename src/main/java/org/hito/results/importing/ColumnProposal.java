@@ -146,7 +146,11 @@ final class ColumnProposal {
         boolean startsWithName = !columns.get(0).isNumeric() && !columns.get(0).hasDates();
         boolean secondValue = columns.size() > source && columns.get(source).isNumeric();
         boolean dateAndValue = columns.get(1).mostly(DateColumn::isDate) && columns.get(2).isNumeric();
-        return startsWithName && (sheet.headingRow() == 0 ? dateAndValue || !secondValue : dateAndValue && !secondValue);
+        if (sheet.headingRow() == 0) {
+            return startsWithName && (dateAndValue || !secondValue);
+        }
+        // A first column with gaps may hold remarks instead of names.
+        return startsWithName && dateAndValue && !secondValue && sheet.column(0).stream().noneMatch(Cell::blank);
     }
 
     /** Months across need a year in each row, and years across may have a month in each row. */

@@ -60,6 +60,10 @@ final class MeasurementHeadings {
         return dateWords.matcher(plain(heading)).lookingAt();
     }
 
+    private boolean mentionsDate(String heading) {
+        return !indicators.knows(heading) && dateWords.matcher(plain(heading)).find();
+    }
+
     boolean suggestsValue(String heading) {
         return fields.find(heading) == VALUE || valueWords.matcher(plain(heading)).find();
     }
@@ -104,8 +108,11 @@ final class MeasurementHeadings {
         // "Fuente" also begins titles and footnotes
         int words = (int) cells.stream().map(it -> fields.find(it.text())).filter(it -> it != null && it != SOURCE).count();
         if (periods.isEmpty()) {
-            boolean headed = words > 0 || named > 1 || cells.stream().anyMatch(it -> suggestsDate(it.text()));
-            return headed ? WORD_SCORE * words + named : 0;
+            if (words > 0 || named > 1) {
+                return WORD_SCORE * words + named;
+            }
+            // "Reference date" beside an indicator must not lose to a later row whose values look like years
+            return named > 0 && cells.stream().anyMatch(it -> mentionsDate(it.text())) ? PERIODS_SCORE : 0;
         }
         if (named > 0) {
             return 0;

@@ -10,6 +10,8 @@ final class CsvParser {
 
     private static final Pattern DECLARATION = Pattern.compile("(?i)\"?sep=([^\"\\r\\n])\"?[;,\\t]*+\\R");
 
+    private static final Pattern QUOTED_CELL = Pattern.compile("(?<![^;,|\\t])\"[^\"]*+\"(?![^;,|\\t])");
+
     private final String text;
     private final GridBuilder grid;
     private final char usualSeparator;
@@ -107,9 +109,9 @@ final class CsvParser {
         return expected > 0 && source.lines().filter(it -> separators(it) >= expected).count() > 1;
     }
 
-    /** Punctuation is followed by a space, and is not counted. */
+    /** Does not count those in quoted cells, or punctuation, which is followed by a space. */
     private long separators(String line) {
-        return line.replace(separator + " ", "").chars().filter(it -> it == separator).count();
+        return QUOTED_CELL.matcher(line).replaceAll("").replace(separator + " ", "").chars().filter(it -> it == separator).count();
     }
 
     private int next(char wanted, int from) {

@@ -13,6 +13,8 @@ import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.Question;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.MessageSource;
 
 /**
@@ -29,26 +31,39 @@ class RandomTablesTest {
     void everyTableGivesItsOwnValuesAndMostNeedNoQuestion() throws IOException {
         int asked = 0;
         for (long seed = FIRST_SEED; seed < FIRST_SEED + TABLES; seed++) {
-            RandomTable table = new RandomTable(seed);
-            MeasurementSchema schema = new MeasurementSchema(TEXTS, RandomTable.SERIES.stream().map(it -> TestIndicators.of(it.name(), it.unit())).toList());
-            Mapping mapping = Mapping.of(schema, List.of(new SheetReader().open(table.fileName(), table.save())), Answers.NONE);
-            if (!mapping.settled()) {
-                asked++;
-                mapping = answered(mapping, table);
-            }
-
-            String description = "seed " + seed + ", " + table;
-            assertThat(mapping.problems()).as("%s", description).isEmpty();
-            assertThat(mapping.openQuestions()).as("%s", description).isEmpty();
-            assertThat(schema.read(mapping.sheet()).values())
-                    .map(it -> new RandomTable.Value(
-                            it.indicator() == null ? null : it.indicator().name(),
-                            it.date(),
-                            it.amount().value() == null ? null : it.amount().value().setScale(2)))
-                    .as("%s", description)
-                    .containsExactlyInAnyOrderElementsOf(table.values());
+            asked += checkImport(seed) ? 1 : 0;
         }
         assertThat(asked).as("tables with a question").isLessThan(TABLES * 2 / 5);
+    }
+
+    /** Values that look like years, a first column of remarks, and quoted commas around a line break. */
+    @ParameterizedTest
+    @ValueSource(longs = {1375, 2379, 7749})
+    void rareTablesGiveTheirOwnValues(long seed) throws IOException {
+        checkImport(seed);
+    }
+
+    /** Returns whether the importer asked anything. */
+    private static boolean checkImport(long seed) throws IOException {
+        RandomTable table = new RandomTable(seed);
+        MeasurementSchema schema = new MeasurementSchema(TEXTS, RandomTable.SERIES.stream().map(it -> TestIndicators.of(it.name(), it.unit())).toList());
+        Mapping mapping = Mapping.of(schema, List.of(new SheetReader().open(table.fileName(), table.save())), Answers.NONE);
+        boolean asked = !mapping.settled();
+        if (asked) {
+            mapping = answered(mapping, table);
+        }
+
+        String description = "seed " + seed + ", " + table;
+        assertThat(mapping.problems()).as("%s", description).isEmpty();
+        assertThat(mapping.openQuestions()).as("%s", description).isEmpty();
+        assertThat(schema.read(mapping.sheet()).values())
+                .map(it -> new RandomTable.Value(
+                        it.indicator() == null ? null : it.indicator().name(),
+                        it.date(),
+                        it.amount().value() == null ? null : it.amount().value().setScale(2)))
+                .as("%s", description)
+                .containsExactlyInAnyOrderElementsOf(table.values());
+        return asked;
     }
 
     /** Answers only what is asked, so that an answer cannot hide a silent guess. */
