@@ -71,6 +71,11 @@ public final class TypedQuantity {
         return Map.entry(Pattern.compile(pattern), standard);
     }
 
+    /** Whether the text has a percent or currency sign although the unit is no percentage or currency. */
+    public static boolean hasOtherSymbol(String typed, String unit) {
+        return (typed.contains("%") && !words(unit).contains("%")) || (typed.contains("$") && !isMoney(words(unit)));
+    }
+
     private static boolean isMoney(List<String> unit) {
         return unit.stream().anyMatch(CURRENCIES::contains);
     }

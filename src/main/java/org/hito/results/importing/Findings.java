@@ -19,6 +19,7 @@ final class Findings {
         ROUNDED,
         MARKED,
         OTHER_UNIT,
+        SPLIT_NUMBER,
         WITHOUT_FIRM,
         REPEATED,
         CONFLICTING,

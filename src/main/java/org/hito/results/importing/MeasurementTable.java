@@ -38,6 +38,7 @@ public final class MeasurementTable {
         SeriesChoice series = new SeriesChoice(cells, indicators, mapped.answers());
         questions.addAll(series.questions());
         questions.addAll(mapped.dateQuestions(dateColumns, dates));
+        SplitNumbers.rows(mapped).forEach(it -> findings.add(Findings.Kind.SPLIT_NUMBER, it));
         Map<Cell, Reading<DateRange>> days = new HashMap<>();
         for (ValueCell cell : cells) {
             if (series.skips(cell)) {
@@ -70,7 +71,7 @@ public final class MeasurementTable {
         if (amount.marked() || day.marked()) {
             findings.add(Findings.Kind.MARKED, cell.row());
         }
-        if (indicator != null && !isSameUnit(cell.unit(), indicator.unit())) {
+        if (indicator != null && (!isSameUnit(cell.unit(), indicator.unit()) || TypedQuantity.hasOtherSymbol(cell.amount().text(), indicator.unit()))) {
             findings.add(Findings.Kind.OTHER_UNIT, cell.row());
         }
     }

@@ -29,7 +29,7 @@ public final class MeasurementText {
     private static final String DOUBT = "?";
 
     private static final Set<ValueError> NEVER_READABLE =
-            EnumSet.of(ValueError.NOT_A_NUMBER, ValueError.NOT_A_DATE, ValueError.SPREADSHEET_ERROR);
+            EnumSet.of(ValueError.NOT_A_NUMBER, ValueError.NOT_A_DATE, ValueError.MISSING_YEAR, ValueError.INCOMPLETE_PERIOD, ValueError.SPREADSHEET_ERROR);
 
     /** @param lines the line of each value, counted from 1 */
     public record Numbered(String text, List<Integer> lines) {}

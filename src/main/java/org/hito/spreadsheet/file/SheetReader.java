@@ -1,9 +1,7 @@
 package org.hito.spreadsheet.file;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
-import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamException;
 import org.apache.commons.compress.archivers.zip.ZipFile;
@@ -13,7 +11,6 @@ import org.attoparser.ParseException;
 import org.hito.platform.BadInput;
 import org.hito.platform.ProblemException;
 import org.hito.platform.file.OfficePackage;
-import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.table.Workbook;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.io.ByteArrayResource;
@@ -35,16 +32,6 @@ public class SheetReader {
     private static final Pattern WORKBOOK_NAME = Pattern.compile("(?i)\\.(xlsx?|ods)$");
     private static final Pattern TABLE_SYNTAX = Pattern.compile("[<\\r\\n]");
     private static final Pattern BINARY = Pattern.compile("\\x00|^[\\x01-\\x08]");
-
-    /** The first visible sheet. Its layout alone decides where the headings are. */
-    public Sheet read(String name, byte[] content) {
-        return read(name, content, row -> 0);
-    }
-
-    /** The visible sheet with the most known headings. */
-    public Sheet read(String name, byte[] content, ToIntFunction<List<String>> known) {
-        return open(name, content).sheet(known, null, null);
-    }
 
     public Workbook open(String name, byte[] content) {
         if (content.length == 0) {

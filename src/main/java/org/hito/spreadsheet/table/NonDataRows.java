@@ -17,7 +17,7 @@ final class NonDataRows {
             + "|(fecha de |[uú]ltima )?(corte|actualizaci[oó]n|consulta|publicaci[oó]n)|actualizado"
             + "|(prepared|reviewed|approved) by|(last )?updated|data from database)( ?\\d{1,2})? ?:");
     private static final Pattern MARKED_NOTE = Pattern.compile("(?iu)[*†¹²³©]|(\\(\\w{1,2}\\)|\\d{1,2}/) |(pr?|e|n\\.?d\\.?|\\.{2,3}) ?[:=]"
-            + "|(pr? |cifras? |datos? ){1,2}(provisional|preliminar)|(actualizado|generado|descargado|consultado) (el|a|en) "
+            + "|(pr? |cifras? |datos? ){1,2}(provisional|preliminar)|(actualizado|generado|descargado|consultado) (el|a|en|del?|desde) |(downloaded|retrieved) (from|on) "
             + "|elaborado por |elaboraci[oó]n propia|(cifras|valores) en (miles|millones)|(fuente|nota|source|note)s?(\\.|$)");
     private static final Pattern SENTENCE_END = Pattern.compile(" (\\p{Ll}{5,}|\\d{4})\\.$");
     private static final int WORDS_IN_SENTENCE = 6;

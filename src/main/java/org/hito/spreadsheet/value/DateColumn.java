@@ -112,8 +112,11 @@ public final class DateColumn {
     }
 
     private static ValueError errorOf(String text) {
+        if (text.contains(PeriodParts.UNJOINED)) {
+            return ValueError.INCOMPLETE_PERIOD;
+        }
         if (anyReading(text).isEmpty()) {
-            return ValueError.NOT_A_DATE;
+            return TypedPeriod.isPartOfYear(text) ? ValueError.MISSING_YEAR : ValueError.NOT_A_DATE;
         }
         return TypedPeriod.numeral(text).isPresent() ? ValueError.OTHER_PERIOD_KIND : ValueError.OTHER_DATE_ORDER;
     }

@@ -23,6 +23,9 @@ import org.hito.spreadsheet.table.Cell;
 /** Joins a period that is spread over several cells into one cell, which a {@link DateColumn} then reads. */
 public final class PeriodParts {
 
+    /** Separates parts that do not form a period. */
+    static final String UNJOINED = " · ";
+
     private static final Map<String, PeriodKind> KINDS = Map.of(
             "mes", PeriodKind.MONTH,
             "month", PeriodKind.MONTH,
@@ -135,7 +138,7 @@ public final class PeriodParts {
     private static Cell unreadable(List<Cell> cells) {
         return cells.stream().allMatch(NoValue::is)
                 ? Cell.EMPTY
-                : Cell.of(cells.stream().map(it -> it.blank() ? "?" : it.text()).collect(Collectors.joining(" · ")));
+                : Cell.of(cells.stream().map(it -> it.blank() ? "?" : it.text()).collect(Collectors.joining(UNJOINED)));
     }
 
     private static long days(DateRange range) {

@@ -7,6 +7,8 @@ public enum ValueError {
     OTHER_DECIMAL_SIGN,
     OTHER_UNIT,
     NOT_A_DATE,
+    MISSING_YEAR,
+    INCOMPLETE_PERIOD,
     OTHER_DATE_ORDER,
     OTHER_PERIOD_KIND,
     NOT_YES_OR_NO;

@@ -252,7 +252,7 @@ class ActorImportTest {
 
         byte[] toMend = file("director", "/api/actor-imports/" + id + "/to-mend.xlsx");
 
-        Sheet sheet = new SheetReader().read("a.xlsx", toMend);
+        Sheet sheet = new SheetReader().open("a.xlsx", toMend).sheet(row -> 0, null, null);
         assertThat(sheet.header()).containsExactly("Razón social", "Tipo", "Constituida", "Qué corregir");
         assertThat(sheet.lines()).singleElement().satisfies(it -> assertThat(it.cells())
                 .startsWith("Telares " + mark, "Gremio", "quizá")
@@ -355,12 +355,12 @@ class ActorImportTest {
 
         assertThat(csv).contains("\"Tipo de actor\"", "\"'=SUMA(1;1) " + mark + "\"", "\"Empresa\"");
         byte[] xlsx = file("director", "/api/actors.xlsx?q=" + mark);
-        Sheet sheet = new SheetReader().read("a.xlsx", xlsx);
+        Sheet sheet = new SheetReader().open("a.xlsx", xlsx).sheet(row -> 0, null, null);
         assertThat(sheet.lines().get(0).cells()).contains("=SUMA(1;1) " + mark, "Empresa");
         String read = bring("director", "actors.xlsx", xlsx);
         assertThat(JsonPath.<Integer>read(read, "$.unchanged")).isEqualTo(1);
         assertThat(new SheetReader()
-                        .read("a.xlsx", file("director", "/api/actor-imports/template.xlsx"))
+                        .open("a.xlsx", file("director", "/api/actor-imports/template.xlsx")).sheet(row -> 0, null, null)
                         .header())
                 .hasSize(8);
         send(403, "admin", get("/api/actors.csv"), null);

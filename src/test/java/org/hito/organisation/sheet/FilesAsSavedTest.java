@@ -214,7 +214,7 @@ class FilesAsSavedTest {
     }
 
     private Sheet read(String name, byte[] content) {
-        return new SheetReader().read(name, content, schema::knownHeadings);
+        return new SheetReader().open(name, content).sheet(schema::knownHeadings, null, null);
     }
 
     private interface Filling {

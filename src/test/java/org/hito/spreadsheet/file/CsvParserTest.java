@@ -92,6 +92,6 @@ class CsvParserTest {
     }
 
     private static Sheet read(String text, Charset charset) {
-        return new SheetReader().read("hoja.csv", text.getBytes(charset));
+        return new SheetReader().open("hoja.csv", text.getBytes(charset)).sheet(row -> 0, null, null);
     }
 }

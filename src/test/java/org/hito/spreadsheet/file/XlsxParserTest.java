@@ -151,7 +151,7 @@ class XlsxParserTest {
     }
 
     private static Sheet read(byte[] content) {
-        return new SheetReader().read("hoja.XLSX", content);
+        return new SheetReader().open("hoja.XLSX", content).sheet(row -> 0, null, null);
     }
 
     private static byte[] workbook() throws IOException {

@@ -40,6 +40,7 @@ class DateColumnTest {
             2026/04/30 | 2026-04-30
             2019-01-01T00:00:00.000 | 2019-01-01
             Monday, March 2, 2026 | 2026-03-02
+            Enero | MISSING_YEAR
             202613 | NOT_A_DATE
             2024-2025 | NOT_A_DATE
             Meta 2026 | NOT_A_DATE
@@ -79,8 +80,8 @@ class DateColumnTest {
             Año;Semestre | 2025;II | 2025-12-31
             Año;Trimestre;Mes | 2025;II;Abril | 2025-04-30
             Año;Mes;Día | 2025;3;4 | 2025-03-04
-            Año;Mes | 2025; | NOT_A_DATE
-            Año;Mes | 2025;Total | NOT_A_DATE
+            Año;Mes | 2025; | INCOMPLETE_PERIOD
+            Año;Mes | 2025;Total | INCOMPLETE_PERIOD
             """)
     void joinsColumns(String headings, String texts, String expected) {
         assertThat(alone(PeriodParts.ofColumns(List.of(headings.split(";")), cells(texts)))).isEqualTo(expected);
@@ -93,8 +94,8 @@ class DateColumnTest {
             Semestre;2024;I | 2024-06-30
             2021;Feb - Abr | 2021-04-30
             2021;Nov 21 - Ene 22 | 2022-01-31
-            2021;Nov - Ene | NOT_A_DATE
-            2024;Meta | NOT_A_DATE
+            2021;Nov - Ene | INCOMPLETE_PERIOD
+            2024;Meta | INCOMPLETE_PERIOD
             """)
     void joinsHeadingRows(String texts, String expected) {
         assertThat(alone(PeriodParts.ofHeading(cells(texts)))).isEqualTo(expected);
