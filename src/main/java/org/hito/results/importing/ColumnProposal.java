@@ -2,6 +2,7 @@ package org.hito.results.importing;
 
 import static org.hito.results.importing.MeasurementField.DAY;
 import static org.hito.results.importing.MeasurementField.FIRM;
+import static org.hito.results.importing.MeasurementField.GROUP;
 import static org.hito.results.importing.MeasurementField.INDICATOR;
 import static org.hito.results.importing.MeasurementField.PERIOD_VALUES;
 import static org.hito.results.importing.MeasurementField.SOURCE;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 final class ColumnProposal {
     private static final int SAMPLE = 200;
     private static final Pattern SMALL_NUMBER = Pattern.compile("\\d{1,2}");
+    /** In the first column this numbers the rows. Elsewhere it counts something. */
+    private static final Pattern NUMBER = Pattern.compile("(?iu)n[uú]mero|number");
+
     private static final Pattern WHOLE_YEAR = Pattern.compile("(?i)ann?ual");
 
     private final Sheet sheet;
@@ -90,7 +94,7 @@ final class ColumnProposal {
                 index,
                 sheet.header().get(index),
                 named,
-                parts.stream().map(Cell::text).anyMatch(headings::isExcluded),
+                parts.stream().map(Cell::text).anyMatch(it -> headings.isExcluded(it) || index == 0 && NUMBER.matcher(it).matches()),
                 headings.period(parts).period(),
                 sheet.lines().stream().map(it -> it.typed(index)).filter(it -> !NoValue.is(it)).limit(SAMPLE).toList());
     }
@@ -115,6 +119,7 @@ final class ColumnProposal {
         if (!indicatorsAcross) {
             assign(indicatorColumn(periodsAcross), INDICATOR);
         }
+        assign(groupColumn(), GROUP);
         if (!hasValues) {
             assign(valueCandidates(), VALUE);
         }
@@ -203,6 +208,14 @@ final class ColumnProposal {
         }
         // The World Bank repeats one indicator for every country, so the country is what names a row.
         return or(first(it -> it.isUnknown() && !it.isNumeric() && distinctRows(List.of(it)) > 1), named);
+    }
+
+    /** The place of a firm describes it, and does not divide its series. */
+    private List<Column> groupColumn() {
+        boolean firms = assigned.containsValue(FIRM.name()) || assigned.containsValue(TAX_ID.name());
+        return or(
+                first(it -> it.named() == null && it.sample().stream().map(Cell::text).anyMatch(headings::excludesRow)),
+                first(it -> !firms && it.isNamed(GROUP)));
     }
 
     /** If several columns could be the value, all are proposed, and the user has to choose. */

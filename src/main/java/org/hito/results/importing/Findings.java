@@ -15,6 +15,7 @@ final class Findings {
     enum Kind {
         FILLED_DOWN,
         NO_VALUE,
+        NOT_MEASURED,
         SERIES_SKIPPED,
         ROUNDED,
         MARKED,
@@ -36,8 +37,9 @@ final class Findings {
     List<Remark> remarks() {
         List<Remark> remarks = new ArrayList<>();
         rows.forEach((kind, found) -> {
-            Message text = Message.of("measurement.import.warning", Message.of("measurement.import.warning." + kind), found.size(), RowRanges.of(found));
-            remarks.add(Remark.of(kind.name(), text).inRows(found.stream().distinct().sorted().toList()));
+            List<Integer> distinct = found.stream().distinct().sorted().toList();
+            Message text = Message.of(distinct.size() == 1 ? "measurement.import.warning" : "measurement.import.warning.rows", Message.of("measurement.import.warning." + kind), found.size(), RowRanges.of(found));
+            remarks.add(Remark.of(kind.name(), text).inRows(distinct));
         });
         return remarks;
     }

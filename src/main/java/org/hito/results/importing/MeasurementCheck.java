@@ -22,6 +22,7 @@ import org.hito.results.measurement.RecordMeasurementForm;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.table.Cell;
+import org.hito.spreadsheet.value.NoValue;
 import org.hito.spreadsheet.value.ValueError;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -52,8 +53,11 @@ class MeasurementCheck {
         MeasurementTable table = schema.read(mapping.sheet());
         FirmLookup firms = new FirmLookup(table.values(), register);
         Map<UUID, List<Measurement>> stored = measurements.ofInitiative(initiative);
-        Map<Slot, List<Measurement>> bySlot =
-                stored.values().stream().flatMap(List::stream).collect(Collectors.groupingBy(it -> new Slot(it.indicator(), it.on())));
+        // The takeout also lists the measurements that were replaced. They must not come back.
+        Stream<Measurement> known = mapping.sheet().sheet().header().contains("recorded_at")
+                ? measurements.history(initiative).stream()
+                : stored.values().stream().flatMap(List::stream);
+        Map<Slot, List<Measurement>> bySlot = known.collect(Collectors.groupingBy(it -> new Slot(it.indicator(), it.on())));
         Findings findings = new Findings();
         List<CheckedValue> values = SeriesCheck.of(
                 table.values().stream().map(it -> check(it, firms.find(it.cell()), schema.indicators(), bySlot)).toList(), stored, findings);
@@ -116,7 +120,9 @@ class MeasurementCheck {
         if (cell.isOfFirm() && (firm == null || firm.kind() != ActorKind.FIRM)) {
             errors.add(new FieldError("firm", "option", Map.of("kind", "firm-unknown")));
         }
-        if (read.date() == null) {
+        if (read.day().isEmpty() && !NoValue.is(cell.period())) {
+            errors.add(new FieldError("day", "type", Map.of("kind", "inherited-year")));
+        } else if (read.date() == null) {
             errors.add(unreadable("day", cell.period(), read.day().error()));
         }
         BigDecimal amount = read.amount().value();

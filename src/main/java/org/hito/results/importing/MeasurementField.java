@@ -13,6 +13,8 @@ enum MeasurementField {
     FIRM,
     TAX_ID,
     UNIT,
+    /** What divides a series, such as the department, or target and actual. */
+    GROUP,
     /** The values for the period that the heading names. */
     PERIOD_VALUES;
 

@@ -25,8 +25,11 @@ final class MeasurementHeadings {
 
     private static final int PERIODS_SCORE = 2;
 
-    /** @param indicator empty unless the heading names one */
-    record Period(Cell period, String indicator) {}
+    /**
+     * @param indicator empty unless the heading names one
+     * @param caption any other text above or below the period
+     */
+    record Period(Cell period, String indicator, String caption) {}
 
     private final IndicatorNames indicators;
     private final Vocabulary<MeasurementField> fields;
@@ -49,7 +52,7 @@ final class MeasurementHeadings {
     }
 
     private static String plain(String heading) {
-        return PlainName.of(heading.replace("%", " porcentaje ").replace("#", " numero "));
+        return PlainName.of(heading.replace("%", " porcentaje ").replace("#", " nro "));
     }
 
     Vocabulary<String> vocabulary() {
@@ -68,10 +71,15 @@ final class MeasurementHeadings {
         return fields.find(heading) == VALUE || valueWords.matcher(plain(heading)).find();
     }
 
-    /** Whether the heading names numbers that are not measurements: a baseline, a target, a code or a row number. */
+    /** Whether the heading names numbers that are not measurements: a baseline, a target, a variation, a code or a row number. */
     boolean isExcluded(String heading) {
         String plain = plain(heading);
         return !indicators.knows(heading) && (excludedWords.matcher(plain).find() || rowNumbers.matcher(plain).matches());
+    }
+
+    /** Whether a cell marks its row as a target, a baseline or the like. */
+    boolean excludesRow(String label) {
+        return excludedWords.matcher(plain(label)).matches();
     }
 
     /** Reads headings such as "2024 / III", "Ventas 2024" and "2024 / Valor". The result may be no period at all. */
@@ -79,7 +87,11 @@ final class MeasurementHeadings {
         List<Cell> parts = heading.stream().flatMap(this::splitOffYear).toList();
         return new Period(
                 PeriodParts.ofHeading(parts.stream().filter(it -> isPeriod(it) || !isCaption(it.text())).toList()),
-                parts.stream().map(Cell::text).filter(indicators::knows).findFirst().orElse(""));
+                parts.stream().map(Cell::text).filter(indicators::knows).findFirst().orElse(""),
+                parts.stream()
+                        .filter(it -> !isPeriod(it) && !NumberColumn.isNumber(it) && !indicators.knows(it.text()))
+                        .map(Cell::text)
+                        .collect(Collectors.joining(" ")));
     }
 
     private Stream<Cell> splitOffYear(Cell part) {

@@ -40,11 +40,14 @@ public final class MeasurementTable {
         questions.addAll(mapped.dateQuestions(dateColumns, dates));
         SplitNumbers.rows(mapped).forEach(it -> findings.add(Findings.Kind.SPLIT_NUMBER, it));
         Map<Cell, Reading<DateRange>> days = new HashMap<>();
+        InheritedYears years = new InheritedYears();
         for (ValueCell cell : cells) {
             if (series.skips(cell)) {
                 findings.add(Findings.Kind.SERIES_SKIPPED, cell.row());
             } else {
-                add(cell, series.indicator(cell), days.computeIfAbsent(cell.period(), dates::read));
+                Reading<DateRange> day = days.computeIfAbsent(cell.period(), dates::read);
+                DateRange range = day.value();
+                add(cell, series.indicator(cell), range != null && years.isDoubtful(cell, range.last()) ? dates.read(Cell.EMPTY) : day);
             }
         }
     }

@@ -39,7 +39,7 @@ final class SeriesCheck {
                 .filter(it -> it.ready() || it.replaced() != null)
                 .collect(Collectors.groupingBy(it -> it.measurement().day()));
         byDay.forEach((day, same) -> {
-            if (amounts(same).distinct().count() > 1) {
+            if (same.stream().anyMatch(CheckedValue::ready) && amounts(same).distinct().count() > 1) {
                 conflicts.add(day);
             }
         });

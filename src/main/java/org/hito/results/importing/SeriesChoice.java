@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.hito.results.indicator.Indicator;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Message;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides which indicator each series of a file belongs to, and asks about those whose name is unknown. */
 final class SeriesChoice {
     private static final String SKIP = "SKIP";
+    private static final String ALL = "ALL";
     private static final int MAX_QUESTIONS = 10;
     private static final int MAX_OPTIONS = 1_500;
 
@@ -25,10 +27,13 @@ final class SeriesChoice {
     private final List<Question> questions = new ArrayList<>();
     private final Map<String, Indicator> chosen = new HashMap<>();
     private final Set<String> skipped = new HashSet<>();
+    private final Set<String> divided = new HashSet<>();
+    private String group = ALL;
 
     SeriesChoice(List<ValueCell> cells, IndicatorNames indicators, Answers answers) {
         this.indicators = indicators;
         this.answers = answers;
+        askForGroup(cells);
         Map<String, Integer> firstRows = new LinkedHashMap<>();
         cells.forEach(it -> firstRows.putIfAbsent(it.series(), it.row()));
         List<String> unknown = firstRows.keySet().stream()
@@ -46,6 +51,32 @@ final class SeriesChoice {
         } else if (unknown.size() <= MAX_QUESTIONS) {
             unknown.forEach(it -> ask(MeasurementSchema.INDICATOR_ANSWER + "." + firstRows.get(it), it, true));
         }
+    }
+
+    /** Values of several departments, or under several captions, do not form one series unless the user says so. */
+    private void askForGroup(List<ValueCell> cells) {
+        Map<String, String> firstGroups = new HashMap<>();
+        for (ValueCell cell : cells) {
+            if (!firstGroups.computeIfAbsent(cell.series(), it -> cell.group()).equals(cell.group())) {
+                divided.add(cell.series());
+            }
+        }
+        if (divided.isEmpty()) {
+            return;
+        }
+        Stream<Question.Option> groups = cells.stream()
+                .filter(it -> divided.contains(it.series()) && !it.group().isEmpty())
+                .map(ValueCell::group)
+                .distinct()
+                .limit(MAX_OPTIONS)
+                .map(it -> new Question.Option(it, Message.text(it)));
+        Question which = Question.of(
+                "group",
+                Message.of("measurement.import.which-group"),
+                Stream.concat(groups, Stream.of(new Question.Option(ALL, Message.of("measurement.import.all-groups")))).toList(),
+                answers);
+        questions.add(which);
+        group = which.chosen().map(Question.Option::value).orElse(ALL);
     }
 
     /** Of a long list, such as all countries, one series is imported. */
@@ -86,7 +117,7 @@ final class SeriesChoice {
     }
 
     boolean skips(ValueCell cell) {
-        return skipped.contains(cell.series());
+        return skipped.contains(cell.series()) || divided.contains(cell.series()) && !group.equals(ALL) && !group.equals(cell.group());
     }
 
     /** A unit column distinguishes indicators of the same name. */

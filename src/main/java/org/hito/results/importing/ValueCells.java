@@ -2,6 +2,7 @@ package org.hito.results.importing;
 
 import static org.hito.results.importing.MeasurementField.DAY;
 import static org.hito.results.importing.MeasurementField.FIRM;
+import static org.hito.results.importing.MeasurementField.GROUP;
 import static org.hito.results.importing.MeasurementField.INDICATOR;
 import static org.hito.results.importing.MeasurementField.PERIOD_VALUES;
 import static org.hito.results.importing.MeasurementField.SOURCE;
@@ -18,10 +19,12 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.hito.platform.TooLarge;
 import org.hito.spreadsheet.mapping.ImportField;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.table.Cell;
+import org.hito.spreadsheet.table.LeftOut;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.NoValue;
 import org.hito.spreadsheet.value.PeriodParts;
@@ -30,10 +33,12 @@ import org.jspecify.annotations.Nullable;
 /** Unpivots a table of any supported layout into one entry for each value. */
 final class ValueCells {
     private static final int MAX_VALUES = Sheet.MAX_LINES;
-    private static final Pattern UNIT_IN_HEADING = Pattern.compile("\\(([^()]{3,}|%)\\)$");
+    private static final Pattern SCALE =
+            Pattern.compile("(?iu)\\b(miles de millones|miles|millones|thousands|millions)\\b( (de|of) \\p{L}+)?");
+    private static final Pattern UNIT_NAME = Pattern.compile("(?iu)%|\\b(usd|cop|eur|pesos|d[oó]lares|euros)\\b");
 
     /** What a column says about all its values. */
-    private record Source(@Nullable Integer column, String series, @Nullable Cell period, String unit) {}
+    private record Source(@Nullable Integer column, String series, String caption, @Nullable Cell period, String unit) {}
 
     private final MappedSheet mapped;
     private final MeasurementHeadings headings;
@@ -63,13 +68,19 @@ final class ValueCells {
 
     List<ValueCell> read() {
         List<Source> sources = isValueColumnOpen(mapped)
-                ? List.of(new Source(null, "", null, ""))
+                ? List.of(new Source(null, "", "", null, ""))
                 : valueColumns(mapped).stream().map(this::source).toList();
         // In a plain list, a blank value is an omission. In a series, it is a gap.
         boolean list = mapped.has(VALUE.name()) && mapped.has(INDICATOR.name());
+        // Under a heading for places, Meta is a department and not a target.
+        boolean kindsOfRow = mapped.has(GROUP.name()) && mapped.target().headings().find(mapped.heading(GROUP.name())) == null;
         List<ValueCell> cells = new ArrayList<>();
         for (int index = 0; index < mapped.sheet().lines().size(); index++) {
             Sheet.Line line = mapped.sheet().lines().get(index);
+            if (kindsOfRow && headings.excludesRow(mapped.cell(line, GROUP.name()).text())) {
+                findings.add(Findings.Kind.NOT_MEASURED, line.number());
+                continue;
+            }
             int before = cells.size();
             boolean marked = false;
             for (Source source : sources) {
@@ -105,23 +116,38 @@ final class ValueCells {
         String field = Objects.requireNonNull(mapped.field(column)).key();
         if (field.equals(PERIOD_VALUES.name())) {
             MeasurementHeadings.Period heading = headings.period(mapped.sheet().headingParts(column));
-            return new Source(column, heading.indicator(), heading.period(), "");
+            boolean inherited = mapped.sheet().headingParts(column).stream().anyMatch(it -> it.copy() && PeriodParts.isYear(it));
+            Cell period = inherited ? heading.period().asCopy() : heading.period();
+            return new Source(column, heading.indicator(), heading.caption(), period, unit(heading.caption()));
         }
-        Matcher unit = UNIT_IN_HEADING.matcher(mapped.sheet().header().get(column));
-        return new Source(column, field.equals(VALUE.name()) ? "" : field, null, unit.find() ? unit.group(1) : "");
+        return field.equals(VALUE.name())
+                ? new Source(column, "", "", null, unit(mapped.sheet().header().get(column)))
+                : new Source(column, field, "", null, unit(""));
+    }
+
+    /** The unit that a heading mentions, or else the scale that a title mentions. */
+    private String unit(String heading) {
+        Stream<Matcher> titles = mapped.sheet().left().stream().filter(it -> it.kind() == LeftOut.Kind.TITLE).map(it -> SCALE.matcher(it.words()));
+        return Stream.concat(Stream.of(SCALE.matcher(heading), UNIT_NAME.matcher(heading)), titles)
+                .filter(Matcher::find)
+                .map(it -> it.group())
+                .findFirst()
+                .orElse("");
     }
 
     private ValueCell cell(int index, Source source, Cell amount) {
         Sheet.Line line = mapped.sheet().lines().get(index);
         Function<MeasurementField, String> text = it -> mapped.cell(line, it.name()).text();
         boolean namedInRow = source.series().isEmpty() && mapped.has(INDICATOR.name());
+        String group = text.apply(GROUP);
         return new ValueCell(
                 line.number(),
                 source.column(),
                 namedInRow ? label(mapped.columns(INDICATOR.name()).get(0), index).text() : source.series(),
+                (group + " " + source.caption()).strip(),
                 period(index, source.period()),
                 amount,
-                source.unit().isEmpty() ? text.apply(UNIT) : source.unit(),
+                mapped.has(UNIT.name()) ? text.apply(UNIT) : source.unit(),
                 text.apply(SOURCE),
                 text.apply(FIRM),
                 text.apply(TAX_ID));
@@ -140,7 +166,10 @@ final class ValueCells {
             names.add("");
             parts.add(ofHeading);
         }
-        return periods.computeIfAbsent(parts, it -> PeriodParts.ofColumns(names, it));
+        return periods.computeIfAbsent(parts, it -> {
+            Cell joined = PeriodParts.ofColumns(names, it);
+            return it.stream().anyMatch(Cell::copy) ? joined.asCopy() : joined;
+        });
     }
 
     private Cell label(int column, int index) {
@@ -157,7 +186,7 @@ final class ValueCells {
         }
         for (int i = 1; i < cells.size(); i++) {
             if (cells.get(i).blank()) {
-                cells.set(i, cells.get(i - 1));
+                cells.set(i, cells.get(i - 1).asCopy());
                 findings.add(Findings.Kind.FILLED_DOWN, mapped.sheet().lines().get(i).number());
             }
         }

@@ -59,6 +59,18 @@ public class Measurements {
                 .collect(Collectors.groupingBy(Measurement::indicator));
     }
 
+    /** Everything recorded for an initiative, including replaced and corrected measurements, the last recorded first. */
+    public List<Measurement> history(UUID initiative) {
+        return jdbc.sql(
+                        """
+                        SELECT m.*, m.on_day AS on FROM results_measurement m JOIN results_indicator i ON i.id = m.indicator
+                        WHERE i.initiative = ? ORDER BY m.recorded_at DESC, m.id DESC
+                        """)
+                .param(initiative)
+                .query(ROW)
+                .list();
+    }
+
     /** The latest measurement of each of these indicators, by indicator. */
     public Map<UUID, Measurement> latest(Collection<UUID> indicators) {
         return jdbc

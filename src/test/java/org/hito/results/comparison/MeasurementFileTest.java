@@ -211,6 +211,17 @@ class MeasurementFileTest {
     }
 
     @Test
+    void a_replaced_value_in_the_takeout_does_not_come_back() {
+        Stage stage = scene.registered();
+        String sales = indicator(stage, "Ventas");
+        send(200, "", "Ventas;2024;7", stage);
+        send(200, "", "Ventas;2024;8", stage);
+        String takeout = "indicator,series,value,on_day,recorded_at\n%s,1,7,2024-12-31,\n%<s,1,8,2024-12-31,".formatted(sales);
+
+        assertThat(list(preview("", takeout.getBytes(StandardCharsets.UTF_8), stage), "lines[*].outcome")).containsExactly("UNCHANGED", "UNCHANGED");
+    }
+
+    @Test
     void a_repeated_day_is_pointed_out_and_the_count_is_true() {
         Stage stage = scene.registered();
         indicator(stage, "Ventas");

@@ -83,6 +83,13 @@ class MeasurementTableTest {
             Año;Mes;Ventas ~ 2024;Nov;7 ~ ;Dic;8 ~ 2025;Ene;9 | Ven 2024-11-30 7, Ven 2024-12-31 8, Ven 2025-01-31 9
             Año;Mes;Ventas ~ 2024;Nov;7 ~ 2024;;80 | Ven 2024-11-30 7, Ven ? 80
             Año;Ventas;Exporta ~ 2024;7;Sí | Ven 2024-12-31 7
+            Indicador;Fecha;Número;Variación ~ Ventas;2025;45;15 | Ven 2025-12-31 45
+            Indicador;Número;;Participación %; ~ ;2024;2025;2024;2025 ~ Ventas;40;45;12;15 | Ven 2024-12-31 40, Ven 2025-12-31 45
+            Indicador;Valor;;Variación % ~ ;2023;2024;2025 ~ Ventas;20;30;15 | Ven 2023-12-31 20, Ven 2024-12-31 30
+            Indicador;2024;; ~ ;Dic;Ene;Feb ~ Ventas;7;8;9 | Ven 2024-12-31 7, Ven ? 8, Ven ? 9
+            Año;Trimestre;Ventas ~ 2024;IV;7 ~ ;I;8 ~ 2025;II;9 | Ven 2024-12-31 7, Ven ? 8, Ven 2025-06-30 9
+            Año;Mes;Ventas ~ 2024;Feb;7 ~ ;Ene;8 ~ ;Dic;9 | Ven 2024-02-29 7, Ven 2024-01-31 8, Ven ? 9
+            Indicador;Tipo;2024;2025 ~ Ventas;Programado;;12 ~ Ventas;Ejecutado;11; | Ven 2024-12-31 11
             Año;Semestre;Ventas ~ 2024;1;7 ~ 2024;2;8 | Ven 2024-06-30 7, Ven 2024-12-31 8
             Año;Mes;Día;Ventas ~ 2024;3;4;7 | Ven 2024-03-04 7
             Año;Fecha;Ventas ~ 2024;2024-03-04;7 | Ven 2024-03-04 7
@@ -147,6 +154,22 @@ class MeasurementTableTest {
 
         assertThat(values(Mapping.of(schema, List.of(workbook), Answers.NONE)))
                 .containsExactly("Ven 2023-12-31 ?", "Ven 2024-12-31 ?", "Ven 2025-12-31 8");
+    }
+
+    @Test
+    void asks_which_department_or_caption_to_import() {
+        Mapping rows = text("Departamento;Año;Ventas\nAntioquia;2024;30\nMeta;2025;20");
+        Mapping columns = text("Indicador;Bruto;;Neto;\n;2024;2025;2024;2025\nVentas;40;45;12;15");
+
+        assertThat(rows.openQuestions()).extracting(Question::key).containsExactly("group");
+        assertThat(values(answered(rows, "group", "Meta"))).containsExactly("Ven 2025-12-31 20");
+        assertThat(values(answered(columns, "group", "Neto"))).containsExactly("Ven 2024-12-31 12", "Ven 2025-12-31 15");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Miles de dólares FOB\nIndicador;2024;2025\nExportaciones;7;8", "Exportaciones;2024;80%"})
+    void warns_about_another_unit_in_a_title_or_a_cell(String rows) {
+        assertThat(schema.read(text(rows).sheet()).remarks()).extracting(Remark::code).containsExactly("OTHER_UNIT");
     }
 
     @Test

@@ -1,0 +1,32 @@
+package org.hito.results.importing;
+
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Detects periods that run past the year they inherit, such as Nov, Dec and Jan after a single 2024. */
+final class InheritedYears {
+    private static final int HALF_YEAR = 6;
+
+    /** @param direction 1 for ascending periods, -1 for descending ones, 0 while unknown */
+    private record Run(LocalDate last, int direction, boolean wrapped) {
+
+        Run next(LocalDate day) {
+            int months = day.getMonthValue() - last.getMonthValue();
+            boolean turns = months * direction < 0 || months < -HALF_YEAR;
+            return new Run(day, direction == 0 ? Integer.signum(months) : direction, wrapped || turns);
+        }
+    }
+
+    private final Map<List<String>, Run> runs = new HashMap<>();
+
+    /** Call this for each cell, in the order of the file. */
+    boolean isDoubtful(ValueCell cell, LocalDate day) {
+        List<String> series = List.of(cell.series(), cell.group(), cell.firm(), cell.taxId());
+        Run before = runs.get(series);
+        Run run = before != null && cell.period().copy() && before.last().getYear() == day.getYear() ? before.next(day) : new Run(day, 0, false);
+        runs.put(series, run);
+        return run.wrapped();
+    }
+}
