@@ -20,6 +20,7 @@ final class HeadingRows {
     /** An unknown note does not change the layout: "2024 (miles)", "2025f". */
     private static final Pattern NOTE = Pattern.compile("[(\\[].*|(?<=\\d{4}) ?\\p{L}{1,2}$");
     private static final Pattern VALUE = Pattern.compile("\\P{L}++|[^@]++@.+");
+    private static final Pattern TURN_OF_YEAR = Pattern.compile("(2|4|12) 0?1|0?1 (2|4|12)");
     private static final Pattern PERIOD_NUMBER = Pattern.compile("0?[1-9]|1[0-2]");
 
     private final List<Line> rows;
@@ -113,7 +114,7 @@ final class HeadingRows {
         int[] groups = columns(upper).filter(it -> spansNextColumn(upper, lower, it)).toArray();
         if (groups.length == 0) {
             // the middle one of three rows may have a single cell for each group
-            return lower.firstColumn() > upper.firstColumn() && hasPartsOfYearBelow(lower);
+            return lower.firstColumn() > upper.firstColumn() && (hasPartsOfYearBelow(lower) || isTurnOfYear(upper, lower));
         }
         int recognised = Math.max(score(lower), (int) columns(lower).filter(it -> isPeriod(lower.cell(it))).count());
         int[] leading = columns(upper).filter(it -> it < groups[0] && !isYear(upper.cell(it))).toArray();
@@ -125,6 +126,13 @@ final class HeadingRows {
         return isPeriod(upper.cell(groups[0]))
                 || recognised * 2L > lower.filled()
                 || leading.length > 0 && (recognised > 0 || onlyUnderMergedGroups);
+    }
+
+    /** The last period of one year beside the first of the next leaves no merged heading: "4" and "1" under 2024 and 2025. */
+    private boolean isTurnOfYear(Line upper, Line lower) {
+        return rows.indexOf(lower) + 1 < rows.size()
+                && columns(lower).allMatch(it -> isYear(upper.cell(it)))
+                && TURN_OF_YEAR.matcher(String.join(" ", lower.cells()).strip()).matches();
     }
 
     private boolean hasPartsOfYearBelow(Line row) {

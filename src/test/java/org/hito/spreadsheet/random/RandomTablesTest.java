@@ -36,9 +36,9 @@ class RandomTablesTest {
         assertThat(asked).as("tables with a question").isLessThan(TABLES * 2 / 5);
     }
 
-    /** Values that look like years, a first column of remarks, and quoted commas around a line break. */
+    /** Values that look like years, a first column of remarks, quoted commas around a line break, and one quarter per year. */
     @ParameterizedTest
-    @ValueSource(longs = {1375, 2379, 7749})
+    @ValueSource(longs = {1375, 2379, 7749, 14707})
     void rareTablesGiveTheirOwnValues(long seed) throws IOException {
         checkImport(seed);
     }
