@@ -108,7 +108,7 @@ final class HeadingRows {
         if (hasValues(lower, upper)) {
             return false;
         }
-        if (yearsAboveTheirParts(upper, lower)) {
+        if (yearsAboveTheirParts(upper, lower) || yearsBelowTheirCaptions(upper, lower)) {
             return true;
         }
         int[] groups = columns(upper).filter(it -> spansNextColumn(upper, lower, it)).toArray();
@@ -154,7 +154,11 @@ final class HeadingRows {
         return columns(upper).anyMatch(it -> isYear(upper.cell(it)) && isPartOfYear(lower.cell(it)));
     }
 
-    /** Numbers can be headings too: years under a caption, and the numbers of months or quarters under a year. */
+    /** The row has nothing but years, and leaves the first column empty. */
+private static boolean yearsBelowTheirCaptions(Line upper, Line lower) {
+return lower.firstColumn() > upper.firstColumn() && lower.filled() > 1 && lower.width() >= upper.width() && columns(lower).allMatch(it -> isYear(lower.cell(it))); }
+
+/** Numbers can be headings too: years under a caption, and the numbers of months or quarters under a year. */
     private static boolean hasValues(Line lower, Line upper) {
         boolean underYears = columns(upper).anyMatch(it -> isYear(upper.cell(it)));
         return columns(lower)

@@ -195,6 +195,10 @@ class MeasurementTableTest {
     }
 
     @Test
+void joins_years_with_the_captions_above_them() {
+assertThat(values(text("Indicador;Línea base;Resultado;Meta\n;2023;2024;2025\nExportaciones;10;11;12"))).containsExactly("Exp 2024-12-31 11"); }
+
+@Test
     void asks_once_for_each_unknown_name() {
         Mapping mapping = text("Concepto;2024;2025\nVentas externas;7;8\nImportaciones;1;2");
 
