@@ -62,7 +62,7 @@ class InvitationListTest {
                 .andExpect(jsonPath("$.ready[0].roles.length()").value(2))
                 .andExpect(jsonPath("$.left[0].line").value(8))
                 .andExpect(jsonPath("$.wrong[*].line").value(org.hamcrest.Matchers.contains(4, 5, 6)))
-                .andExpect(jsonPath("$.wrong[1].errors[0].message").value(containsString("está en la línea 3")))
+                .andExpect(jsonPath("$.wrong[1].errors[0].message").value(containsString("está en la fila 3")))
                 .andExpect(jsonPath("$.wrong[2].errors[0].message").value(containsString("«Tesorero» no es un rol")))
                 .andReturn()
                 .getResponse()

@@ -94,7 +94,7 @@ class ActorImportTest {
 
         String id = JsonPath.read(read, "$.id");
         String page = Answer.of(mvc, 200, get("/actors/imports/" + id).with(as.visitor("professional")));
-        assertThat(page).contains("963 líneas listas", "135, 1080, 2025", "dígito de verificación");
+        assertThat(page).contains("963 filas listas", "135, 1080, 2025", "dígito de verificación");
         String done = send(200, "professional", post("/api/actor-imports/" + id + "/confirm"), null);
         assertThat(JsonPath.<Integer>read(done, "$.imported")).isEqualTo(4_963);
         assertThat(count()).isEqualTo(before + 4_963);
@@ -162,7 +162,7 @@ class ActorImportTest {
         String read = answered(asks, "FIRM");
 
         assertThat(Answer.of(mvc, 200, get(read).with(as.visitor("director"))))
-                .contains("ALFARERÍA " + mark, "Importar la línea lista", asks);
+                .contains("ALFARERÍA " + mark, "Importar la fila lista", asks);
     }
 
     @Test
@@ -182,10 +182,10 @@ class ActorImportTest {
                                 .with(as.visitor("director"))))
                 .contains("Varias columnas pueden ser «Nombre»");
         String read = answered(asks, "FIRM", "NAME", "TAX_ID", "MUNICIPALITY");
-        assertThat(Answer.of(mvc, 200, get(read).with(as.visitor("director")))).contains("Importar la línea lista");
+        assertThat(Answer.of(mvc, 200, get(read).with(as.visitor("director")))).contains("Importar la fila lista");
 
         assertThat(Answer.of(mvc, 200, get(brought("dos.csv", next)).with(as.visitor("director"))))
-                .contains("Telares " + mark, "Cota", "Importar la línea lista");
+                .contains("Telares " + mark, "Cota", "Importar la fila lista");
         String told = Answer.of(
                 mvc,
                 201,
@@ -223,7 +223,7 @@ class ActorImportTest {
         String page = "/actors/imports/" + id;
         assertThat(Answer.of(mvc, 200, get(page).with(as.visitor("professional"))))
                 .contains("<del>Bello</del>", "<ins>Itagüí</ins>", "value=\"2.SIZE\"")
-                .doesNotContain("Líneas por corregir");
+                .doesNotContain("Filas por corregir");
         Answer.of(
                 mvc,
                 302,
@@ -315,7 +315,7 @@ class ActorImportTest {
         assertThat(JsonPath.<Integer>read(read, "$.digits")).isEqualTo(1);
         String page = Answer.of(
                 mvc, 200, get("/actors/imports/" + JsonPath.read(read, "$.id")).with(as.visitor("director")));
-        assertThat(page).contains("Una línea trae el NIT sin dígito").containsOnlyOnce("(dígito calculado)");
+        assertThat(page).contains("Una fila trae el NIT sin dígito").containsOnlyOnce("(dígito calculado)");
     }
 
     @Test
